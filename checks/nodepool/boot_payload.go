@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // payloadFaults returns a fault if HyperShift's ignition server has not generated the payload, the
@@ -39,7 +40,8 @@ func payloadFaults(p *Pool) []health.Fault {
 	}
 
 	if failure.reason == "" {
-		fault.Remedy = "the ignition server has reported nothing about the payload, so read its log: kubectl logs deployment/ignition-server -n " + p.ControlPlaneNamespace
+		fault.Remedy = "the ignition server has reported nothing about the payload, so read its log: " +
+			shell.Command("kubectl logs deployment/ignition-server -n %s", p.ControlPlaneNamespace) + model.ContextFlag(p.Object)
 		fault.Finding.Fix = &model.Fix{Description: fault.Remedy}
 	}
 

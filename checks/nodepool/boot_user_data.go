@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // missingUserDataFaults returns a fault for each bootstrap Secret that machines need and that does not
@@ -32,6 +33,9 @@ func missingUserDataFaults(p *Pool) []health.Fault {
 		fault := p.bootFault(rule, "SecretMissing", secret.remedy(p), secret.missingFinding(p))
 		// Machines that have joined go on running, and a rollout can replace them.
 		fault.Advisory = secret.allUsersHaveBooted()
+		if began := secret.replacementBegan(p); !began.IsZero() {
+			fault.Condition.Changed, fault.Limit = began, health.BlockedLimit
+		}
 		faults = append(faults, fault)
 	}
 	return faults
@@ -156,7 +160,8 @@ func (secret bootstrapSecret) strandedMachine(p *Pool) (*model.Object, bool) {
 
 func (secret bootstrapSecret) remedy(p *Pool) string {
 	if m, stranded := secret.strandedMachine(p); stranded {
-		return "the pool now boots new machines from another Secret, so delete this Machine if it still has no Node; in the management cluster: kubectl delete machine.cluster.x-k8s.io " + m.Name + " -n " + m.Namespace
+		return "the pool now boots new machines from another Secret, so delete this Machine if it still has no Node; in the management cluster: " +
+			shell.Command("kubectl delete machine.cluster.x-k8s.io %s -n %s", m.Name, m.Namespace) + model.ContextFlag(p.Object)
 	}
 	if p.isPausedOrBlocked() {
 		return "end the pause, or fix the error that stops the HyperShift operator; the operator writes the Secrets again only when it can reconcile the NodePool"

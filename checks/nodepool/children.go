@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // linkWorkload sets the pool's workload (its MachineDeployment, or the MachineSet of an InPlace pool),
@@ -84,7 +85,8 @@ func (p *Pool) ListSecrets() string {
 		metadata    = `name: "{{.name}}", namespace: "{{.namespace}}", creationTimestamp: "{{.creationTimestamp}}", annotations: { ` + annotations + ` }`
 		items       = `{{range .items}}{{with .metadata}}{metadata: {` + metadata + `}},{{end}}{{end}}`
 	)
-	return "kubectl get secrets -n " + p.ControlPlaneNamespace + ` -o go-template='--- {apiVersion: v1, kind: SecretList, items: [` + items + `]}'`
+	return shell.Command("kubectl get secrets -n %s", p.ControlPlaneNamespace) + model.ContextFlag(p.Object) +
+		` -o go-template='--- {apiVersion: v1, kind: SecretList, items: [` + items + `]}'`
 }
 
 // setAsideObjectsWithDuplicateKeys records the objects with duplicate YAML keys in p.Unread. Except for

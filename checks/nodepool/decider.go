@@ -1,19 +1,21 @@
 package nodepool
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 func (p *Pool) getPoolCommand() string {
-	return fmt.Sprintf("kubectl get nodepool -n %s %s -o yaml", p.Namespace, p.Name)
+	return shell.Command("kubectl get nodepool -n %s %s -o yaml", p.Namespace, p.Name) + model.ContextFlag(p.Object)
 }
 
 func (p *Pool) getWorkloadCommand() string {
-	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name)
+	return shell.Command("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name) +
+		model.ContextFlag(p.Object)
 }
 
 // findDecider tells the user what to fetch if a pool's objects fit several rollout states

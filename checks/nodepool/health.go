@@ -39,9 +39,10 @@ func (p *Pool) healthInput() health.Input {
 		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
 		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
+	inPlace := p.inPlaceUpdate()
 	if p.managesMachines() {
 		in.Manager = health.MachineSets
-		in.Counts = p.machineCounts()
+		in.Counts = p.machineCounts(inPlace)
 	}
 
 	if w := p.Workload; w != nil {
@@ -56,7 +57,7 @@ func (p *Pool) healthInput() health.Input {
 		in.Strategy = health.InPlace
 	}
 	p.addMachines(&in)
-	return in
+	return health.WithInPlaceUpdate(in, inPlace)
 }
 
 // addMachines adds the MachineSets and Machines to in, and records in in.Current which are up to date.

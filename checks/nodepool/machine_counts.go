@@ -6,13 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // machineCounts returns the counters of the pool's workload, which is its MachineDeployment or
 // MachineSet. Users often pass only the NodePool, so missing counters are taken from its status where
 // possible. A count that stays nil is unknown.
-func (p *Pool) machineCounts() health.Counts {
-	c := health.Counts{Total: p.totalMachines(), UpToDate: p.Rollout.Updated, Available: p.availableMachines()}
+func (p *Pool) machineCounts(inPlace health.InPlaceUpdate) health.Counts {
+	c := health.Counts{Total: p.totalMachines(), Available: p.availableMachines()}
 	c.Desired = p.desiredReplicas(c.Available)
 
 	// Without a total, a pool that scales to zero would not show its remaining machines.
@@ -21,10 +22,10 @@ func (p *Pool) machineCounts() health.Counts {
 		c.Total = new(p.machinesSeen())
 	}
 
-	// A MachineSet does not count the nodes that are updated in place.
-	if total, updated, found := p.inPlaceProgress(); found {
-		c.Total = cmp.Or(c.Total, &total)
-		c.UpToDate = &updated
+	if p.UpgradeType == "InPlace" {
+		c.Total, c.UpToDate = p.inPlaceCounts(c.Total, inPlace)
+	} else {
+		c.UpToDate = p.upToDateMachines(c.Total)
 	}
 	return c
 }
@@ -82,31 +83,30 @@ func (p *Pool) machinesSeen() int {
 	return n
 }
 
-// inPlaceProgress returns the node counts of an in-place upgrade, from the upgrader's annotation or
-// from its copy in the pool's conditions.
-func (p *Pool) inPlaceProgress() (total, updated int, found bool) {
-	if p.UpgradeType != "InPlace" || p.pendingWork() != health.Rollout {
-		return 0, 0, false
+// upToDateMachines corrects the counter of a MachineDeployment, which includes a new Machine only once it
+// has the condition UpToDate. Until then, the Machine would count as outdated.
+func (p *Pool) upToDateMachines(total *int) *int {
+	counted := p.Rollout.Updated
+	if !bothCounted(counted, total) {
+		return counted
 	}
 
-	var messages []string
-	if p.Workload != nil {
-		message, _ := p.Workload.Object.Annotation(AnnotationInPlaceProgress)
-		messages = append(messages, message)
+	current := lists.Filter(p.Revisions, func(set *Workload) bool { return set.hasSameTemplate(p.Workload) && set.Version == p.Workload.Version })
+	if len(current) != 1 {
+		return counted // Several match after a rollout that changed no template.
 	}
 
-	for _, typ := range []string{UpdatingVersion, UpdatingConfig} {
-		if c, _ := p.Conditions.Get(typ); c.True() {
-			messages = append(messages, c.Message)
-		}
-	}
+	machines := lists.Filter(p.Machines, func(m *Machine) bool {
+		owner, _ := ownerName(m.Object, "MachineSet")
+		return owner == current[0].Object.Name
+	})
+	outdated := lists.Filter(machines, func(m *Machine) bool {
+		c := conditions.Of(m.Object).Get("UpToDate")
+		return c.False() && !conditions.AnyKubeletDiffers(p.Workload.Object) // See readRollout.
+	})
 
-	for _, message := range messages {
-		if total, updated, found = conditions.InPlaceProgress(message); found {
-			return total, updated, true
-		}
-	}
-	return 0, 0, false
+	inSet := max(len(machines), *cmp.Or(current[0].Counters.Total, new(0)))
+	return new(max(*counted, min(inSet-len(outdated), *total)))
 }
 
 func (p *Pool) hasAllMachines() bool {

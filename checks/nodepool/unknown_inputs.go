@@ -1,11 +1,11 @@
 package nodepool
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // unknownInputNotes tells the user what to fetch if the explanation of a NodePool is uncertain:
@@ -91,7 +91,7 @@ func unknownInputs(p *Pool) []unknownInput {
 			missing:     len(p.Operator.possibleGenerations()) > 1,
 			valueIn:     func(w *World) string { return string(w.Generation) },
 			howToGet: func() string {
-				return "kubectl get deployment operator -n hypershift -o yaml, then pass --operator-generation"
+				return shell.Command("kubectl get deployment operator -n hypershift -o yaml") + model.ContextFlag(p.Object) + ", then pass --operator-generation"
 			},
 		},
 		{
@@ -101,7 +101,7 @@ func unknownInputs(p *Pool) []unknownInput {
 			// The version matters only because it decides whether old Secrets are cleaned up.
 			valueIn: func(w *World) string { return string(AnswerOf(w.Janitor)) },
 			howToGet: func() string {
-				return fmt.Sprintf("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName)
+				return shell.Command("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName) + model.ContextFlag(p.Object)
 			},
 		},
 		{
@@ -138,7 +138,7 @@ func unknownInputs(p *Pool) []unknownInput {
 			missing:     !versions.Requested.Known,
 			valueIn:     (*World).requestedVersion,
 			howToGet: func() string {
-				return fmt.Sprintf("oc adm release info %s -o jsonpath={.metadata.version}, then pass --assume %s:%s=VERSION", p.ReleaseImage(), p.Name, KeyVersion)
+				return shell.Command("oc adm release info %s -o jsonpath={.metadata.version}, then pass --assume %s:%s=VERSION", p.ReleaseImage(), p.Name, string(KeyVersion))
 			},
 		},
 		{

@@ -1,6 +1,9 @@
 package pools
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+)
 
 // comparison is the result of comparing a pool's machines with its spec. The pool's state is derived
 // from it.
@@ -51,5 +54,6 @@ func (p *Pool) noteMissingInput(id, because, how string) {
 }
 
 func (p *Pool) noteMissingMachines(because string) {
-	p.noteMissingInput("pool-machines", because, "add the Machines of namespace "+p.Namespace+" to the input: kubectl get machines -n "+p.Namespace+" -o yaml")
+	p.noteMissingInput("pool-machines", because, "add the Machines of namespace "+p.Namespace+" to the input: "+
+		shell.Command("kubectl get machines -n %s -o yaml", p.Namespace)+model.ContextFlag(p.Object))
 }

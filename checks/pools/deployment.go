@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // compareMachineDeployment counts the outdated machines of a MachineDeployment from its MachineSets,
@@ -58,7 +59,8 @@ func (p *Pool) machineCountOf(set *model.Object) int {
 }
 
 func (p *Pool) noteMissingMachineSets(because string) {
-	p.noteMissingInput("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
+	p.noteMissingInput("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: "+
+		shell.Command("kubectl get machinesets -n %s -o yaml", p.Namespace)+model.ContextFlag(p.Object))
 }
 
 // matchMachineSets uses Cluster API's own code to find the current MachineSet, and how the others

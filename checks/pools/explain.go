@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Explain determines the pool's state and health, and runs the rules. It writes only to p, so different
@@ -111,7 +112,8 @@ func (p *Pool) assessHealth() {
 
 	if p.lacksCluster() {
 		p.noteMissingInput("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether the Cluster is paused or being deleted",
-			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
+			"add the Cluster to the input: "+
+				shell.Command("kubectl get clusters -n %s -o yaml", p.Namespace)+model.ContextFlag(p.Object))
 	}
 }
 

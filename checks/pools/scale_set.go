@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // compareScaleSetModel corrects the counts of a MachinePool on Azure, after its machines were compared
@@ -15,7 +16,8 @@ func (p *Pool) compareScaleSetModel() {
 	scaleSet := p.infrastructurePool()
 	if scaleSet == nil && ref.Get("kind").Text() == "AzureMachinePool" {
 		p.noteMissingInput("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
-			"add it to the input: kubectl get azuremachinepools,azuremachinepoolmachines -n "+p.Namespace+" -o yaml")
+			"add it to the input: "+
+				shell.Command("kubectl get azuremachinepools,azuremachinepoolmachines -n %s -o yaml", p.Namespace)+model.ContextFlag(p.Object))
 	}
 
 	oldVersionCount := p.outdatedCount()

@@ -28,6 +28,9 @@ func poolConfigWrites(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cau
 	releaseExplainsWrite := rollsOnAnyPayloadChange(p) && changesRelease(p)
 	if !releaseExplainsWrite {
 		out = lastWrites(p.Object, payload.PoolFields()...)
+		for i := range out {
+			out[i].title = "configuration of " + out[i].Path
+		}
 	}
 	refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
 	for _, ref := range refs {

@@ -55,11 +55,11 @@ func TestWhyOfNodePool(t *testing.T) {
 		edits []string
 		want  string
 	}{
-		"the list of ConfigMaps": {[]string{"2026-01-01", today}, "NodePool workers changed by argocd"},
+		"the list of ConfigMaps": {[]string{"2026-01-01", today}, "configuration of NodePool workers changed by argocd"},
 		"a ConfigMap":            {[]string{"2026-01-02", today}, "ConfigMap chrony changed by kubectl-edit"},
 		"the HostedCluster":      {[]string{"2026-01-03", today}, "HostedCluster demo changed by flux"},
 		"not a later edit":       {[]string{"2026-01-02", today, "2026-01-01T09", today + "T10"}, "ConfigMap chrony changed by kubectl-edit"},
-		"edited again since":     {[]string{"2026-01-01T09", today + "T10"}, "NodePool workers changed by argocd"},
+		"edited again since":     {[]string{"2026-01-01T09", today + "T10"}, "configuration of NodePool workers changed by argocd"},
 		"no edit at that time":   {nil, "payload changed"},
 		"the release": {
 			append([]string{"4.19.1-multi", "4.19.2-multi", `UpdatingVersion, status: "False"`, `UpdatingVersion, status: "True"`}, noConfig...),

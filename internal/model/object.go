@@ -23,6 +23,9 @@ type Origin struct {
 	Template string
 	// Unit is "Kind/namespace/name" of the Flux or Argo CD object that applies the object, if any.
 	Unit string
+
+	// contextIsNamed is true if the user chose Context with a flag.
+	contextIsNamed bool
 }
 
 // At returns a position in the object's file, or the zero Position if there is no file.

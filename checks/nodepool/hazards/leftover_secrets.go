@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 var sampleWithOldUserData = samplePool + sampleWorkload + machineList + machineItem("workers-1", "user-data-workers-c3481e6f", "") + "---\n" +
@@ -30,7 +31,8 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		for _, s := range leftovers {
 			f.Related = append(f.Related, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier payload"))
 		}
-		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: kubectl rollout-pin explain secret/" + first.Name + " -n " + p.ControlPlaneNamespace + p.Params.InputFlags}
+		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: " +
+			shell.Command("kubectl rollout-pin explain secret/%s -n %s", first.Name, p.ControlPlaneNamespace) + p.Params.InputFlags}
 		out.Report(f)
 	}
 	noteMissingSecrets(p, out)

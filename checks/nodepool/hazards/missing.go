@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // This file has the not-evaluated notes for inputs that rules may lack. All rules use the same
@@ -38,7 +39,7 @@ func missingPayloads(p *nodepool.Pool) model.NotEvaluated {
 
 func missingWorkload(p *nodepool.Pool) model.NotEvaluated {
 	return missingInputNote(p, "workload", p.WorkloadName()+" is not in the input, or does not report its progress",
-		"add it to the input: kubectl get machinedeployments,machinesets -n "+p.ControlPlaneNamespace+" -o yaml")
+		"add it to the input: "+shell.Command("kubectl get machinedeployments,machinesets -n %s -o yaml", p.ControlPlaneNamespace)+model.ContextFlag(p.Object))
 }
 
 // listCommand suggests a raw API request, because the List of kubectl get does not show whether it is
@@ -48,7 +49,7 @@ func listCommand(p *nodepool.Pool, resource string) string {
 	if p.Workload != nil {
 		version = p.Workload.Object.Version()
 	}
-	return "kubectl get --raw /apis/cluster.x-k8s.io/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/" + resource
+	return shell.Command("kubectl get --raw /apis/cluster.x-k8s.io/%s/namespaces/%s/%s", version, p.ControlPlaneNamespace, resource) + model.ContextFlag(p.Object)
 }
 
 // missingSecretUsers asks for the Machines or, if the input has them, for the MachineSets.
@@ -113,7 +114,7 @@ func missingVersion(p *nodepool.Pool) model.NotEvaluated {
 
 func missingCluster(p *nodepool.Pool) model.NotEvaluated {
 	return missingInputNote(p, "hosted-cluster", "HostedCluster "+p.Namespace+"/"+p.ClusterName+" is not in the input",
-		"add it to the input: kubectl get hostedcluster -n "+p.Namespace+" "+p.ClusterName+" -o yaml")
+		"add it to the input: "+shell.Command("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName)+model.ContextFlag(p.Object))
 }
 
 func missingInputNote(p *nodepool.Pool, id, because, how string) model.NotEvaluated {

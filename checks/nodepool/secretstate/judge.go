@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Judgement says whether one Secret of a NodePool can be deleted, and why. It has none of the Secret's
@@ -167,7 +168,7 @@ var retiredFates = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, node
 // whyPoolMayNeedItLater says why the pool may later need a Secret that it does not use now. It returns
 // "" if the operator is working normally.
 func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
-	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace + p.Params.InputFlags
+	explainPool := shell.Command("kubectl rollout-pin explain np/%s -n %s", p.Name, p.Namespace) + p.Params.InputFlags
 
 	switch {
 	case p.State == nodepool.Unsupported:
@@ -242,7 +243,8 @@ func listCommands(p *nodepool.Pool, kinds []model.GroupKind) string {
 	}
 
 	commands := lists.Map(kinds, func(kind model.GroupKind) string {
-		return "kubectl get --raw /apis/" + kind.Group + "/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/" + strings.ToLower(kind.Kind) + "s"
+		return shell.Command("kubectl get --raw /apis/%s/%s/namespaces/%s/%ss", kind.Group, version, p.ControlPlaneNamespace, strings.ToLower(kind.Kind)) +
+			model.ContextFlag(p.Object)
 	})
 	return "run explain against the cluster, or add the complete lists, each as a file: " + strings.Join(commands, "; ")
 }

@@ -35,3 +35,8 @@ func openDevice(screen int) (*os.File, error) {
 func setSize(device *os.File, columns, rows int) error {
 	return unix.IoctlSetWinsize(int(device.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Col: uint16(columns), Row: uint16(rows)})
 }
+
+func echoes(device *os.File) (bool, error) {
+	settings, err := unix.IoctlGetTermios(int(device.Fd()), unix.TCGETS)
+	return err == nil && settings.Lflag&unix.ECHO != 0, err
+}

@@ -60,6 +60,14 @@ func (term *Terminal) Resize(columns, rows int) {
 	require.NoError(term.t, setSize(term.Device, columns, rows))
 }
 
+// Echoes reports whether the terminal shows what a user types.
+func (term *Terminal) Echoes() bool {
+	term.t.Helper()
+	on, err := echoes(term.Device)
+	require.NoError(term.t, err)
+	return on
+}
+
 // Output returns what has arrived so far, with all control sequences.
 func (term *Terminal) Output() string {
 	term.mutex.Lock()

@@ -2,6 +2,7 @@ package conditions
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -114,6 +115,24 @@ func InPlaceProgress(message string) (total, updated int, found bool) {
 	_, counts, _ := strings.Cut(message, "Total Nodes: ")
 	_, err := fmt.Sscanf(counts, "%d. Upgraded: %d", &total, &updated)
 	return total, updated, err == nil
+}
+
+// InPlaceTarget reads the payload hash to which the progress of the in-place upgrader refers, or returns "".
+func InPlaceTarget(message string) string {
+	_, rest, _ := strings.Cut(message, "Target Config version: ")
+	hash, _, _ := strings.Cut(rest, ".")
+	return hash
+}
+
+var degradedNode = regexp.MustCompile(`^[Nn]ode ([^\s:]+)`)
+
+// InPlaceFailedNode reads the name in the in-place upgrader's message "Node NAME in nodepool degraded: REASON",
+// or returns "".
+func InPlaceFailedNode(message string) string {
+	if match := degradedNode.FindStringSubmatch(message); match != nil {
+		return match[1]
+	}
+	return ""
 }
 
 // LostNode reports whether a summary condition mentions a Machine whose Node is down or gone.

@@ -36,6 +36,10 @@ type (
 	CauseSummary = text.CauseSummary
 	// Stage is how far a rollout is.
 	Stage = text.Stage
+	// InPlaceUpdate is the state of a NodePool's nodes that are updated in place.
+	InPlaceUpdate = tree.InPlaceUpdate
+	// InPlaceMachine is the state of one of them.
+	InPlaceMachine = tree.InPlaceMachine
 	// Relations is an index that the pools of a snapshot share.
 	Relations = tree.Relations
 	// Condition is the type behind nodepool.Condition.
@@ -140,6 +144,7 @@ const (
 
 // The time limits of the faults that callers find.
 var (
+	BlockedLimit    = limits.Blocked.Duration()
 	TopologyLimit   = limits.Topology.Duration()
 	PayloadLimit    = limits.Payload.Duration()
 	CompletionLimit = limits.Completion.Duration()

@@ -42,7 +42,7 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.Due = awaitedPools.timer.Due()
 
 	// This comes afterwards, so that it causes no further request or assessment.
-	r.obstacle = findObstacle(analysis, diagnosis)
+	r.Assessment.obstacle = findObstacle(analysis, diagnosis)
 
 	// A second assessment of the pool must start from the same arguments.
 	r.plan = plan
@@ -141,7 +141,7 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		Chain:        lists.Map(diagnosis.Chain, newLink),
 		Also:         lists.Map(diagnosis.OtherFailures, newLink),
 		Advice:       text.Advice(analysis, diagnosis),
-		Notes:        text.Notes(analysis, diagnosis.Health),
+		Notes:        text.Notes(analysis, diagnosis),
 		causeSummary: text.SummarizeCause(analysis.Tree, diagnosis),
 	}
 

@@ -48,6 +48,7 @@ type Assessment struct {
 	next                 []string
 	causeSummary         CauseSummary
 	wait                 Wait          // the oldest unfinished step that is not overdue yet
+	obstacle             *Obstacle     // what blocks a pool that does not fail yet
 	needsWorkloadCluster bool          // the cause may lie in the workload cluster, which was not read
 	observations         []Observation // all abnormal conditions and Events, once Observe has listed them
 	machines             []Machine     // the single Machines that the user asked about
@@ -60,13 +61,14 @@ type Texts struct {
 	Next         []string
 	CauseSummary *CauseSummary
 	Wait         *Wait
+	Obstacle     *Obstacle
 	Observations []Observation
 	Machines     []Machine
 }
 
 // TextsOf returns references to the assessment's texts, not copies.
 func TextsOf(a *Assessment) Texts {
-	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, CauseSummary: &a.causeSummary, Wait: &a.wait, Observations: a.observations, Machines: a.machines}
+	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, CauseSummary: &a.causeSummary, Wait: &a.wait, Obstacle: a.obstacle, Observations: a.observations, Machines: a.machines}
 }
 
 // Headline says what a pool is doing, and names its worst problem if it has one.
@@ -115,7 +117,6 @@ type Report struct {
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
 	chain       []chain.Link
 	hasWorkLeft bool
-	obstacle    *Obstacle
 	// machineSteps has the step of each Machine that is in one. For comparedMachines, see SetComparedMachines.
 	machineSteps     map[*model.Object]machineStep
 	comparedMachines map[*model.Object]bool

@@ -70,6 +70,13 @@ type Input struct {
 	Attributed bool
 
 	kubeletVersions []string
+	inPlaceUpdate   InPlaceUpdate
+}
+
+// WithInPlaceUpdate adds the state of the nodes of a NodePool that updates them in place.
+func WithInPlaceUpdate(in Input, update InPlaceUpdate) Input {
+	in.inPlaceUpdate = update
+	return in
 }
 
 // WithKubeletVersions adds the versions that the pool's machines run, which may be known without Machines.
@@ -142,6 +149,7 @@ func (in *Input) forTree(workload *WorkloadCluster) tree.Input {
 			InputHasAllMachines: in.AllMachines,
 			Converged:           in.Converged,
 			ConditionsWithRules: in.Ignore,
+			InPlaceUpdate:       in.inPlaceUpdate,
 		},
 		Snapshot:           in.Snapshot,
 		Relations:          in.Relations,

@@ -19,6 +19,10 @@ type MachineState struct {
 	Health Health
 	// UpToDate is nil if that is unknown.
 	UpToDate *bool
+	// Version is what the machine runs, or "" if that is unknown.
+	Version string
+	// InPlace is true if its NodePool updates it without replacing it.
+	InPlace bool
 	// Step is a short name such as "draining", or "". Since is zero if the input does not date the step.
 	Step  string
 	Since time.Time
@@ -41,14 +45,18 @@ func ListMachines(r *Report) []MachineState {
 	states := lists.Map(r.Machines, func(m *model.Object) MachineState {
 		step, isInStep := r.machineSteps[m]
 		state := MachineState{Object: m, Rank: MachineAtRest, UpToDate: upToDate[m], Step: step.name, Since: step.since}
+		state.Version, state.InPlace = r.versionOf(m), r.Strategy == InPlace
 		switch {
+		case r.failedToUpdate(m):
+			state.Rank = MachineInCause
+			state.Step, state.Since = "update failed", time.Time{}
 		case step.isBlamed, slices.ContainsFunc(r.Assessment.Chain, func(l Link) bool { return l.Object == m }):
 			state.Rank = MachineInCause
 		case isInStep:
 			state.Rank = MachineInStep
 		case state.UpToDate != nil && !*state.UpToDate:
 			state.Rank = MachineOutdated
-		case r.Strategy == InPlace && r.Assessment.Rolling: // Only its Node shows whether it has been updated.
+		case state.UpToDate == nil && r.Strategy == InPlace && r.Assessment.Rolling: // Only its Node shows whether it has been updated.
 			state.Rank = MachineOutdated
 		}
 		state.Health = r.healthOfMachine(state)
@@ -60,10 +68,28 @@ func ListMachines(r *Report) []MachineState {
 	return states
 }
 
+// failedToUpdate reports whether the in-place upgrader has stopped at a Machine's Node. The Machine itself
+// stays Running.
+func (r *Report) failedToUpdate(m *model.Object) bool {
+	failedNode := r.inPlaceUpdate.FailedNode
+	return failedNode != "" && m.Find("status", "nodeRef", "name").Text() == failedNode
+}
+
+func (r *Report) versionOf(m *model.Object) string {
+	inSpec := m.Find("spec", "version").Text()
+	switch {
+	case r.Strategy == InPlace:
+		return r.inPlaceUpdate.Machines[m].Version
+	case r.Pool.Kind == "NodePool": // Its version is an OpenShift release, which no kubelet reports.
+		return inSpec
+	}
+	return cmp.Or(m.Find("status", "nodeInfo", "kubeletVersion").Text(), inSpec)
+}
+
 func (r *Report) healthOfMachine(m MachineState) Health {
 	poolFails := r.Assessment.Health == Stuck || r.Assessment.Health == Degraded
 	switch phase := m.Object.Find("status", "phase").Text(); {
-	case poolFails && m.Rank == MachineInCause, r.machineSteps[m.Object].isOverdue, phase == "Failed":
+	case poolFails && m.Rank == MachineInCause, r.machineSteps[m.Object].isOverdue, phase == "Failed", r.failedToUpdate(m.Object):
 		return Degraded
 	case m.Step == "" && phase == "Running":
 		return Healthy
@@ -86,6 +112,13 @@ func SetComparedMachines(r *Report, upToDate map[*model.Object]bool) { r.compare
 // upToDateByMachine has no entry for a Machine of which that is unknown.
 func (r *Report) upToDateByMachine() map[*model.Object]*bool {
 	answers := map[*model.Object]*bool{}
+	if r.Strategy == InPlace {
+		for m, state := range r.inPlaceUpdate.Machines {
+			answers[m] = state.UpToDate
+		}
+		return answers
+	}
+
 	matching := 0
 	for _, m := range r.Machines {
 		if matches, isKnown := r.comparedMachines[m]; isKnown {

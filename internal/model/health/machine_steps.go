@@ -66,6 +66,10 @@ func shortStepName(unmet steps.Unmet) string {
 		return ""
 	case unmet.IsTerminalFailure:
 		return "failed"
+	case unmet.IsNewMachine():
+		return "new"
+	case unmet.SpecialCase == steps.InPlaceReboot:
+		return "rebooting"
 	case unmet.SpecialCase == steps.WrongKubelet:
 		return "wrong kubelet"
 	case unmet.Step == steps.CreateInstance && unmet.Object.HasJoined():

@@ -4,10 +4,11 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 )
 
-// Obstacle is the blocker that a watching command names while the pool is still within its time limits,
+// Obstacle is the blocker that a table or a watching command names while the pool is still within its time limits,
 // such as a budget that refuses an eviction.
 type Obstacle struct {
 	// Object is "Kind/name" of what is held up, which is usually a Machine.
@@ -17,7 +18,7 @@ type Obstacle struct {
 }
 
 // ObstacleOf returns nil if nothing blocks the pool, or if it fails and so has a cause.
-func ObstacleOf(r *Report) *Obstacle { return r.obstacle }
+func ObstacleOf(a Assessment) *Obstacle { return a.obstacle }
 
 func findObstacle(analysis cause.Analysis, diagnosis cause.Diagnosis) *Obstacle {
 	blocker := cause.DiagnoseBlocker(analysis, diagnosis)
@@ -25,6 +26,10 @@ func findObstacle(analysis cause.Analysis, diagnosis cause.Diagnosis) *Obstacle 
 		return nil
 	}
 	summary := text.SummarizeCause(analysis.Tree, blocker)
+	if blocker.Blamed.SpecialCase == steps.InPlaceFailure { // Only the upgrader's own words give the reason.
+		summary.Brief = summary.Sentence
+		summary.Sentence += ": " + blocker.Chain[0].Message
+	}
 	held := blocker.Blamed.Object
 	return &Obstacle{Object: held.Kind + "/" + held.Name, Sentence: summary.Sentence, Brief: cmp.Or(summary.Brief, summary.Sentence)}
 }

@@ -655,7 +655,7 @@ func TestRulesReportTheProblems(t *testing.T) {
 			}}},
 			health.Stuck, blocked, "HostedCluster clusters/demo does not exist",
 		},
-		"an upgrade has just failed":  {inPlace(1), health.Progressing, failed, "disk full"},
+		"an upgrade has just failed":  {inPlace(1), health.Stuck, failed, "disk full"},
 		"an upgrade failed long ago":  {inPlace(hour), health.Stuck, failed, "disk full"},
 		"a topology has just failed":  {topology(1, "v1.33.1", "ReconcileFailed"), health.Healthy, notReconciled, "ReconcileFailed"},
 		"a hook holds another's turn": {topology(day, "v1.33.1", "LifecycleHookBlocking"), health.Healthy, notReconciled, "LifecycleHookBlocking"},

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 )
 
@@ -12,7 +13,7 @@ import (
 type Wait struct {
 	// Sentence says in plain words what the pool waits for.
 	Sentence string
-	// Report is the deepest link of the step's cause chain.
+	// Report is the deepest link of the step's cause chain. It is zero if that adds nothing.
 	Report Link
 	// Fix is empty unless the report names a known cause.
 	Fix string
@@ -21,6 +22,12 @@ type Wait struct {
 func newWait(analysis cause.Analysis, oldestWait cause.Diagnosis) Wait {
 	if oldestWait.Blamed == nil {
 		return Wait{}
+	}
+
+	// These waits are part of every rollout, and what their objects report would read like a fault.
+	isPlanned := oldestWait.Blamed.SpecialCase == steps.InPlaceReboot || oldestWait.Blamed.IsNewMachine()
+	if isPlanned && oldestWait.ExternalCause == nil {
+		return Wait{Sentence: text.SummarizeCause(analysis.Tree, oldestWait).Sentence}
 	}
 
 	// Prefer a controller's message to this plugin's remark that an object reports nothing.

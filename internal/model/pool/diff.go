@@ -17,7 +17,7 @@ func Diff(before, now []Status) []Change {
 	for i := range now {
 		c := Change{Before: old[now[i].ID], Now: &now[i]}
 		delete(old, now[i].ID)
-		if c.Progressed() || c.Before.State != c.Now.State || !c.Before.Rollout.equal(c.Now.Rollout) {
+		if c.Progressed() || c.FinishedMachine() || c.Before.State != c.Now.State || !c.Before.Rollout.equal(c.Now.Rollout) {
 			out = append(out, c)
 		}
 	}
@@ -37,7 +37,7 @@ func (c Change) Latest() *Status {
 	return c.Now
 }
 
-// Progressed reports whether the pool was created or deleted, or its health, counts or cause changed.
+// Progressed reports whether the pool was created or deleted, or its health, counts, cause or target changed.
 func (c Change) Progressed() bool {
 	a, b := c.Before, c.Now
 	return a == nil || b == nil ||
@@ -46,8 +46,51 @@ func (c Change) Progressed() bool {
 		!sameCount(a.Desired, b.Desired) ||
 		!sameCount(a.UpToDate, b.UpToDate) ||
 		!sameCount(a.Available, b.Available) ||
-		!SameCause(a.Cause, b.Cause)
+		!SameCause(a.Cause, b.Cause) ||
+		c.HasNewTarget()
 }
+
+// HasNewCause reports whether the pool has a cause that it did not have before.
+func (c Change) HasNewCause() bool {
+	if c.Now == nil || c.Now.Cause == nil {
+		return false
+	}
+	return c.Before == nil || !SameCause(c.Before.Cause, c.Now.Cause)
+}
+
+// HasNewTarget reports whether an edit has given an existing pool something else to roll out.
+func (c Change) HasNewTarget() bool {
+	if c.Before == nil || c.Now == nil || c.Now.Rollout.Target.Text == "" {
+		return false
+	}
+
+	before, now := c.Before.Rollout.Target, c.Now.Rollout.Target
+	return before.Key != now.Key || before.Payload != "" && now.Payload != "" && before.Payload != now.Payload
+}
+
+// FinishedMachine reports whether a rollout has fewer outdated machines, or a pool that only scales has come
+// closer to its size. It ignores the extra machine of a surge, which comes and goes.
+func (c Change) FinishedMachine() bool {
+	a, b := c.Before, c.Now
+	switch {
+	case a == nil || b == nil:
+		return false
+	case a.Rolling || b.Rolling:
+		return isLess(b.Rollout.Outdated, a.Rollout.Outdated)
+	}
+
+	grew := isLess(a.Available, b.Available) && isLess(a.Available, b.Desired)
+	shrank := isLess(b.Available, a.Available) && isLess(b.Desired, a.Available)
+	return grew || shrank
+}
+
+// IsMilestone reports whether the pool was created or deleted, or got another health, cause or target.
+func (c Change) IsMilestone() bool {
+	return c.Before == nil || c.Now == nil || c.Before.Health != c.Now.Health || c.HasNewCause() || c.HasNewTarget()
+}
+
+// isLess is false if either count is unknown.
+func isLess(a, b *int) bool { return a != nil && b != nil && *a < *b }
 
 // SameCause compares two causes without their messages, which can differ in every poll, for example by
 // a duration.

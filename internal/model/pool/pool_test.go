@@ -70,3 +70,22 @@ func TestDetailsOfTheLiveViewAreRedactedAndNoChange(t *testing.T) {
 	assert.Equal(t, []string{"long", "a drain"}, []string{s.Obstacle.Sentence, s.Live.Waiting})
 	assert.Empty(t, Diff([]Status{sample("a")}, []Status{s}))
 }
+
+func TestHasNewTarget(t *testing.T) {
+	for name, test := range map[string]struct {
+		before, now Target
+		want        bool
+	}{
+		"the first edit":                   {now: Target{Text: "a -> b", Key: "b"}, want: true},
+		"a second edit":                    {before: Target{Text: "a -> b", Key: "b"}, now: Target{Text: "a -> c", Key: "c"}, want: true},
+		"a second edit of a configuration": {before: Target{Text: "new", Payload: "1"}, now: Target{Text: "new", Payload: "2"}, want: true},
+		"the operator acts on the edit":    {before: Target{Text: "new"}, now: Target{Text: "new", Payload: "1"}},
+		"only older machines are left":     {before: Target{Text: "b -> c", Key: "c"}, now: Target{Text: "a -> c", Key: "c"}},
+		"the rollout ends":                 {before: Target{Text: "a -> b", Key: "b"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change := Change{Before: &Status{Rollout: Rollout{Target: test.before}}, Now: &Status{Rollout: Rollout{Target: test.now}}}
+			assert.Equal(t, test.want, change.HasNewTarget())
+		})
+	}
+}

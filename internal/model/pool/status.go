@@ -66,10 +66,11 @@ type Status struct {
 	// Observations lists everything abnormal in the pool's objects. It is set only if the report shows
 	// it.
 	Observations []health.Observation `json:"-"`
-	// Rollout and Obstacle are set only by the commands that watch pools, and Live only for their live view.
-	Rollout  Rollout          `json:"-"`
+	// Obstacle is what blocks a pool that does not fail yet, or nil.
 	Obstacle *health.Obstacle `json:"-"`
-	Live     *Live            `json:"-"`
+	// Rollout is set only by the commands that watch pools, and Live only for their live view.
+	Rollout Rollout `json:"-"`
+	Live    *Live   `json:"-"`
 }
 
 // Rollout has the details of a rollout for whose changes a watching command prints a line.
@@ -77,12 +78,26 @@ type Rollout struct {
 	// Machines describes the machine counts and what blocks the rollout.
 	Machines string
 	Blocked  bool
+	Target   Target
+	// Outdated counts the machines that have yet to be replaced or updated. It is nil if that is unknown.
+	Outdated *int
 	// SecretState describes the state of a NodePool's Secrets, and the other states that it may be in.
 	SecretState string
 	// Payload is the hash of the Ignition payload that the nodes of a NodePool get.
 	Payload string
 	// Secrets says what happens to each Secret of a NodePool, by name.
 	Secrets map[string]string
+}
+
+// Target says what is rolling out. It is zero for a pool without a rollout.
+type Target struct {
+	// Text is short, such as "4.19.5 -> 4.20.9".
+	Text string
+	// Key changes with an edit, but not with the progress of the rollout.
+	Key string
+	// Payload is the hash that a NodePool's machines get for this target, or "" until its operator has acted.
+	// It tells two edits of the configuration apart, which have the same Text.
+	Payload string
 }
 
 // Cause is a failing condition of one object.
@@ -113,6 +128,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 		WaitingFor: a.WaitingFor, Advice: a.Advice, Notes: a.Notes, Also: lists.Map(a.Also, newCause),
 	}
 	s.Observations = health.ObservationsOf(a)
+	s.Obstacle = health.ObstacleOf(a)
 	if cause, ok := a.Cause(); ok {
 		s.Cause = new(newCause(cause))
 		s.Chain = lists.Map(a.Chain[1:], newCause)
@@ -168,6 +184,7 @@ func (s Status) Redacted(redact func(string) string) Status {
 	s.Chain = lists.Map(s.Chain, redactCause)
 	s.Also = lists.Map(s.Also, redactCause)
 	s.WaitingFor = redact(s.WaitingFor)
+	s.Rollout.Target.Text = redact(s.Rollout.Target.Text)
 	s.Advice = lists.Map(s.Advice, redact)
 	s.Notes = lists.Map(s.Notes, redact)
 	return s

@@ -22,8 +22,6 @@ type View struct {
 // Live is what only the live view shows of a pool.
 type Live struct {
 	Machines []health.MachineState
-	// InPlace is true for a NodePool that updates its nodes without replacing them.
-	InPlace bool
 	// Waiting describes the oldest unfinished step, such as a drain.
 	Waiting  string
 	TimeLeft health.Estimate
@@ -35,7 +33,7 @@ type Live struct {
 
 // NewLive returns the details of a pool for the live view.
 func NewLive(r *health.Report, secretState string) *Live {
-	live := &Live{SecretState: secretState, EditPending: health.EditPending(r), InPlace: r.Strategy == health.InPlace}
+	live := &Live{SecretState: secretState, EditPending: health.EditPending(r)}
 	if r.Assessment.Health != health.Healthy {
 		live.Machines = health.ListMachines(r)
 		live.Waiting = health.WaitOf(r.Assessment).Sentence

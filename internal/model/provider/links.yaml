@@ -134,6 +134,7 @@ bootLeadMinutes:
 
 # The controllers in a default installation, for `kubectl logs`, where controllers/ names none.
 defaultDeployments:
+- {kinds: ["AzureStackHCI*"], deployment: caph-system/caph-controller-manager}
 - {kinds: [BareMetalHost], deployment: baremetal-operator-system/baremetal-operator-controller-manager}
 - {kinds: ["Docker*", DevCluster, DevMachine], deployment: capd-system/capd-controller-manager}
 - {kinds: ["GCP*"], deployment: capg-system/capg-controller-manager}

@@ -20,5 +20,8 @@ func EnableEscapes(terminal *os.File) bool {
 // InBackground is false, because Windows has no job control.
 func InBackground(*os.File) bool { return false }
 
-// BeforeSuspend does nothing, for the same reason.
-func BeforeSuspend(func()) {}
+// BeforeSignals does nothing, for the same reason.
+func BeforeSignals(func(deliver func())) {}
+
+// DisableEcho returns nil, because a console echoes only while a program reads from it.
+func DisableEcho(*os.File) (restore func()) { return nil }

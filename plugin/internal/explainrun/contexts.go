@@ -65,6 +65,7 @@ func explainContexts(ctx context.Context, req *Request, contexts []string) ([]ex
 	parallel.Each(maxParallelContexts, contexts, func(i int, name string) {
 		contextReq := *req
 		contextReq.Config = live.WithContext(req.Config, name)
+		contextReq.Parameters.InputFlags = contextReq.inputFlags()
 		results[i], errs[i] = readAndExplain(ctx, &contextReq, q, progress)
 	})
 

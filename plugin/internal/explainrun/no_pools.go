@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
@@ -97,7 +98,7 @@ func provablyHasNoPool(s *model.Snapshot, o *model.Object) bool {
 
 // dumpCommand returns the command that saves the Cluster API objects in an object's namespace.
 func dumpCommand(o *model.Object) string {
-	return "kubectl get cluster-api -n " + cmp.Or(o.Namespace, "default") + " -o yaml --show-managed-fields"
+	return shell.Command("kubectl get cluster-api -n %s -o yaml --show-managed-fields", cmp.Or(o.Namespace, "default")) + model.ContextFlag(o)
 }
 
 func poolCount(n int) string {

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
@@ -127,8 +128,8 @@ func machineWithoutPool(s *model.Snapshot, machine *model.Object) string {
 func missingNodePoolMessage(owned *model.Object) string {
 	owner, _ := nodepool.Owner(owned)
 	namespace, _, _ := strings.Cut(owner, "/")
-	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",
-		owned.Kind, owned.Namespace, owned.Name, owner, namespace)
+	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with ", owned.Kind, owned.Namespace, owned.Name, owner) +
+		shell.Command("kubectl get nodepools,hostedclusters -n %s -o yaml", namespace) + model.ContextFlag(owned)
 }
 
 // withSuggestion improves an error that says that there is no such pool, or no cluster at all. It returns
@@ -153,7 +154,7 @@ func checkNamesArePools(req *Request, names []poolname.Ref) error {
 			return fmt.Errorf("%s is a state, not a pool: did you mean 'rules explain %s', or --state %s?", n.Text, n.Text, n.Text)
 		}
 		if _, field, _ := strings.Cut(n.Text, "."); isField(field) {
-			return fmt.Errorf("%s is not a pool: for API field documentation, run 'kubectl explain %s'", n.Text, n.Text)
+			return fmt.Errorf("%s is not a pool: for API field documentation, run '%s'", n.Text, shell.Command("kubectl explain %s", n.Text))
 		}
 	}
 	return nil

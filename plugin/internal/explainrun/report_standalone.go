@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // A MachineSet or Machine is standalone if no pool manages it. It has no health here, so a report names
@@ -42,7 +43,8 @@ func standaloneNotes(sc scope) []model.NotEvaluated {
 }
 
 func standaloneAdvice(o *model.Object) string {
-	return "read the conditions with kubectl describe " + strings.ToLower(o.Kind) + "." + o.Group() + " " + o.Name + " -n " + cmp.Or(o.Namespace, "default")
+	return "read the conditions with " +
+		shell.Command("kubectl describe %s.%s %s -n %s", strings.ToLower(o.Kind), o.Group(), o.Name, cmp.Or(o.Namespace, "default")) + model.ContextFlag(o)
 }
 
 // ownerNameLabels name an object's owner, also in a dump without owner references.

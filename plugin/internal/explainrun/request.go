@@ -120,3 +120,8 @@ func (req *Request) readsFiles() bool {
 }
 
 func (req *Request) readsCluster() bool { return !req.Demo && !req.readsFiles() }
+
+// namesContext reports whether the cluster was chosen with --context or --contexts.
+func (req *Request) namesContext() bool {
+	return req.readsCluster() && req.Config != nil && req.Config.Context != nil && *req.Config.Context != ""
+}

@@ -13,6 +13,10 @@ import (
 
 // selectPools finds the pools of a snapshot that a query asks about. It does no I/O.
 func selectPools(req *Request, q query, s *model.Snapshot) selection {
+	if req.namesContext() { // Commands in the pools' advice must reach the same cluster.
+		model.MarkContextAsNamed(s.All())
+	}
+
 	fleet := nodepool.NewFleet(s, req.Parameters)
 	all := findPools(req, s, fleet)
 	if q.isCandidate != nil {

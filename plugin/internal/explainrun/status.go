@@ -16,7 +16,6 @@ import (
 func NodePoolStatus(p *nodepool.Pool) pool.Status {
 	s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
 	s.Rollout = nodePoolRollout(p)
-	s.Obstacle = health.ObstacleOf(p.Health())
 	s.Due = earliest(s.Due, p.Timer().Due())
 	return s
 }
@@ -24,7 +23,6 @@ func NodePoolStatus(p *nodepool.Pool) pool.Status {
 func clusterPoolStatus(p *pools.Pool) pool.Status {
 	s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 	s.Rollout = clusterPoolRollout(p)
-	s.Obstacle = health.ObstacleOf(p.Health())
 	s.Due = earliest(s.Due, p.Timer().Due())
 	return s
 }
@@ -46,6 +44,8 @@ func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 		Machines:    fmt.Sprintf("%s updated, %s available, %s in total of %s", formatCount(r.Updated), formatCount(r.Available), formatCount(r.Total), formatCount(r.Desired)),
 		Blocked:     len(r.BlockedBy) > 0,
 		Payload:     p.EffectiveHash, // identifies the nodes' ignition configuration
+		Target:      nodePoolTarget(p),
+		Outdated:    outdatedMachines(p.Health()),
 		Secrets:     map[string]string{},
 		SecretState: secretStateText(secretstate.Of(p)),
 	}
@@ -74,11 +74,22 @@ func clusterPoolRollout(p *pools.Pool) pool.Rollout {
 	out := pool.Rollout{
 		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", formatCount(r.UpToDate), formatCount(r.Old), formatCount(r.Available), formatCount(r.Desired)),
 		Blocked:  len(p.BlockedBy) > 0,
+		Target:   clusterPoolTarget(p),
+		Outdated: outdatedMachines(p.Health()),
 	}
 	for _, b := range p.BlockedBy {
 		out.Machines += "; blocked by " + b.Reason + " of " + b.Object
 	}
 	return out
+}
+
+// outdatedMachines returns nil if the counts are unknown, or describe an earlier spec.
+func outdatedMachines(r *health.Report) *int {
+	c := r.Assessment.Counts
+	if c.Total == nil || c.UpToDate == nil || health.EditPending(r) {
+		return nil
+	}
+	return new(max(0, *c.Total-*c.UpToDate))
 }
 
 func formatCount(n *int) string {

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // failure is a pod that does not start or stop, or a controller that cannot create one.
@@ -89,12 +90,11 @@ func (f failure) fix() string {
 		return fix
 	}
 
-	target := "-n " + f.Namespace + " " + f.Name
 	switch {
 	case f.Kind != "Pod", !text.IsShellSafeName(f.Namespace), !text.IsShellSafeName(f.Name):
 		return "fix what the " + f.Kind + " reports"
 	case text.IsShellSafeName(f.container):
-		return "read why the container exits; in the workload cluster: kubectl logs " + target + " -c " + f.container + " --previous"
+		return "read why the container exits; in the workload cluster: " + shell.Command("kubectl logs -n %s %s -c %s --previous", f.Namespace, f.Name, f.container)
 	}
-	return "fix what the pod reports; in the workload cluster: kubectl describe pod " + target
+	return "fix what the pod reports; in the workload cluster: " + shell.Command("kubectl describe pod -n %s %s", f.Namespace, f.Name)
 }

@@ -2,7 +2,7 @@
   aliases: [azure, capz]
   images: [cluster-api-azure-controller]
   deployment: capz-system/capz-controller-manager
-  manages: [Azure*]
+  manages: [AzureASO*, AzureCluster*, AzureMachine*, AzureManaged*] # AzureStackHCI* has another provider
   reviewed: v1.26.0
   advisories:
   - id: azure-default-image

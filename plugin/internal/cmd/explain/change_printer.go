@@ -15,9 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// largeFleetSize is the number of pools above which --watch prints only grouped changes of state.
-const largeFleetSize = 50
-
 // changePrinter prints what changes in the pools from one poll of `explain --watch` to the next:
 //
 //	2026-09-20T10:00:00Z MachineDeployment shop/web Healthy (2 available)
@@ -43,7 +40,7 @@ type changePrinter struct {
 // printed if the filters select the pool before or after it.
 func (cp *changePrinter) update(all []pool.Status, isSelected map[pool.ID]bool, now time.Time) error {
 	if cp.polls == 0 {
-		cp.largeFleet = !cp.json && len(isSelected) > largeFleetSize
+		cp.largeFleet = !cp.json && len(isSelected) > feed.LargeFleetSize
 		cp.obstacles.Brief = cp.largeFleet
 	}
 	var events []feed.Event

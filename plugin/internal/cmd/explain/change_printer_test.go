@@ -12,8 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 )
 
@@ -105,4 +107,37 @@ func demoPools(t *testing.T, n int) []pool.Status {
 		out[i].Name = fmt.Sprintf("%s-%05d", out[i].Name, i)
 	}
 	return out
+}
+
+func TestHistoryBelowTheLiveViewHasOneLineForEachMachine(t *testing.T) {
+	t.Setenv("CI", "")
+	t.Setenv("TERM", "xterm")
+	const size = 24
+	live := &changePrinter{brief: true, screen: feed.NewScreen(terminal.Open(t, 80, 24).Device, false)}
+	piped := &changePrinter{brief: true}
+
+	var history, log string
+	poll := func(target string, upToDate, outdated, available int) {
+		p := pool.Status{
+			ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: "web"}, Health: health.Progressing, Rolling: true,
+			Desired: new(size), UpToDate: &upToDate, Available: &available,
+			Rollout: pool.Rollout{Outdated: &outdated, Target: pool.Target{Text: target, Key: target}},
+		}
+		history += show(t, live, []pool.Status{p})
+		log += show(t, piped, []pool.Status{p})
+	}
+
+	for done := range size {
+		poll("4.19.5 -> 4.20.5", done+1, size-done, size)
+		poll("4.19.5 -> 4.20.5", done+1, size-done, size+1)
+		poll("4.19.5 -> 4.20.5", done+1, size-done-1, size)
+	}
+	assert.Equal(t, 1+size, strings.Count(history, "\n"), history)
+	assert.Contains(t, history, "Z clusters/web 7 of 24 machines done\n")
+	assert.Equal(t, 3*size, strings.Count(log, "\n"), "a pipe gets every change")
+
+	poll("4.19.5 -> 4.20.9", 0, size, size)
+	for _, text := range []string{history, log} {
+		assert.True(t, strings.HasSuffix(text, "new target: 4.19.5 -> 4.20.9\n"), text)
+	}
 }

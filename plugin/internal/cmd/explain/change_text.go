@@ -15,6 +15,8 @@ import (
 // such as counts and causes, so that many pools can share a line.
 func (cp *changePrinter) describe(c pool.Change) string {
 	switch {
+	case cp.brief && !cp.largeFleet && !c.IsMilestone() && cp.screen.CanDraw(): // The live view shows the rest.
+		return feed.FinishedMachines(c)
 	case cp.brief:
 		return cp.describeBriefly(c)
 	case c.Before == nil:
@@ -22,7 +24,7 @@ func (cp *changePrinter) describe(c pool.Change) string {
 	case cp.largeFleet:
 		return strings.Join(cp.fleetDifferences(c.Before, c.Now), "; ")
 	default:
-		return strings.Join(cp.detailedDifferences(c.Before, c.Now), "; ")
+		return strings.Join(cp.detailedDifferences(c), "; ")
 	}
 }
 
@@ -37,22 +39,23 @@ func (cp *changePrinter) describeBriefly(c pool.Change) string {
 	before := cmp.Or(c.Before, &pool.Status{})
 	healthChanged := before.Health != now.Health
 
-	health := string(now.Health)
+	text := string(now.Health)
 	if c.Before != nil && healthChanged {
-		health = fmt.Sprintf("%s becomes %s", before.Health, now.Health)
+		text = fmt.Sprintf("%s becomes %s", before.Health, now.Health)
 	}
 	details := ""
 	if !cp.largeFleet {
-		details = cp.briefDetails(before, now)
+		details = cp.briefDetails(c)
 	}
 	if !healthChanged && details == "" {
 		return ""
 	}
-	return health + details
+	return text + details
 }
 
 // briefDetails returns the text that follows the health, or "" if none of it has changed.
-func (cp *changePrinter) briefDetails(before, now *pool.Status) string {
+func (cp *changePrinter) briefDetails(c pool.Change) string {
+	before, now := cmp.Or(c.Before, &pool.Status{}), c.Now
 	counts := ""
 	if machines := feed.MachineCounts(*now); machines != "" && machines != feed.MachineCounts(*before) {
 		counts = " (" + machines + ")"
@@ -61,9 +64,7 @@ func (cp *changePrinter) briefDetails(before, now *pool.Status) string {
 	if now.WaitingFor != "" && now.WaitingFor != before.WaitingFor && !now.Failing() {
 		details = append(details, "waiting for "+now.WaitingFor)
 	}
-	if hasNewCause(before, now) {
-		details = append(details, "cause: "+now.Cause.String())
-	}
+	details = append(details, newCauseOrTarget(c)...)
 	if now.IsNodePool() && cp.stateName(now) != cp.stateName(before) {
 		details = append(details, "secret state "+cp.stateName(now))
 	}
@@ -102,16 +103,20 @@ func (cp *changePrinter) fleetDifferences(before, now *pool.Status) []string {
 	return out
 }
 
-func (cp *changePrinter) detailedDifferences(before, now *pool.Status) []string {
-	out := healthDifference(before, now)
-	if hasNewCause(before, now) {
-		out = append(out, "cause: "+now.Cause.String())
-	}
-	return slices.Concat(out, cp.stateDifference(before, now), rolloutDifferences(before.Rollout, now.Rollout))
+func (cp *changePrinter) detailedDifferences(c pool.Change) []string {
+	before, now := c.Before, c.Now
+	return slices.Concat(healthDifference(before, now), newCauseOrTarget(c), cp.stateDifference(before, now), rolloutDifferences(before.Rollout, now.Rollout))
 }
 
-func hasNewCause(before, now *pool.Status) bool {
-	return now.Cause != nil && !pool.SameCause(before.Cause, now.Cause)
+func newCauseOrTarget(c pool.Change) []string {
+	var out []string
+	if c.HasNewCause() {
+		out = append(out, "cause: "+c.Now.Cause.String())
+	}
+	if target := feed.NewTarget(c); target != "" {
+		out = append(out, target)
+	}
+	return out
 }
 
 func healthDifference(before, now *pool.Status) []string {

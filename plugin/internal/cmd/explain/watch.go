@@ -90,7 +90,7 @@ func (o *Options) runWatch(ctx context.Context) error {
 	if o.Format == "table" && !o.table.NoHeaders && o.metricsAddress == "" {
 		screen = feed.NewScreen(o.InputOptions.Out, o.Style().Color)
 	}
-	defer screen.Erase()
+	defer screen.CloseWith(ctx)()
 	request := o.buildRequest()
 	request.LiveView = screen != nil
 	watch, err := explainrun.NewWatch(ctx, request, explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -23,9 +24,11 @@ type Screen struct {
 	terminal *os.File
 	color    bool
 
-	// mu is needed because Ctrl-Z erases the view from another goroutine.
-	mu      sync.Mutex
-	isDrawn bool
+	// mu is needed because signals erase the view from other goroutines.
+	mu                sync.Mutex
+	isDrawn, isClosed bool
+	// restoreEcho is set while the terminal does not echo. An echoed Enter would move the cursor into the view.
+	restoreEcho func()
 }
 
 const (
@@ -52,7 +55,7 @@ func NewScreen(out io.Writer, color bool) *Screen {
 		return nil
 	}
 	s := &Screen{terminal: file, color: color}
-	console.BeforeSuspend(s.Erase)
+	console.BeforeSignals(s.erasedDuring)
 	return s
 }
 
@@ -86,6 +89,12 @@ func (s *Screen) Draw(view pool.View) {
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.isClosed {
+		return
+	}
+	if restore := console.DisableEcho(s.terminal); restore != nil {
+		s.restoreEcho = restore
+	}
 	if s.isDrawn {
 		frame = eraseView + frame
 	}
@@ -93,17 +102,42 @@ func (s *Screen) Draw(view pool.View) {
 	s.isDrawn = true
 }
 
-// Erase removes the view. It must be called before any other output, and before the command ends.
+// Erase removes the view, and restores the terminal's settings. It must be called before any other output.
 func (s *Screen) Erase() {
-	if s == nil {
-		return
+	if s != nil {
+		s.erasedDuring(func() {})
 	}
+}
+
+// erasedDuring erases the view, and lets nothing draw it until action has returned.
+func (s *Screen) erasedDuring(action func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.isDrawn && !console.InBackground(s.terminal) { // In the background, the cursor is at the shell's prompt.
+
+	// In the background, the cursor is at the shell's prompt, and the settings are the shell's.
+	if s.isDrawn && !console.InBackground(s.terminal) {
 		fmt.Fprint(s.terminal, eraseView)
+		if s.restoreEcho != nil {
+			s.restoreEcho()
+		}
 	}
-	s.isDrawn = false
+	s.isDrawn, s.restoreEcho = false, nil
+	action()
+}
+
+// CloseWith returns the function that erases the view for good, which the command must defer. The end of the
+// context calls it too, because the program may exit soon after Ctrl-C without running deferred functions.
+func (s *Screen) CloseWith(ctx context.Context) (closeNow func()) {
+	if s == nil {
+		return func() {}
+	}
+
+	closeScreen := func() { s.erasedDuring(func() { s.isClosed = true }) }
+	stop := context.AfterFunc(ctx, closeScreen)
+	return func() {
+		stop()
+		closeScreen()
+	}
 }
 
 // PrintLine prints a line that stays in the scrollback. The view is gone until the next Draw.

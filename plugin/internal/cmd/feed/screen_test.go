@@ -134,3 +134,45 @@ func TestTextFromTheClusterCannotMoveTheCursor(t *testing.T) {
 		}
 	}
 }
+
+func TestEachFailingPoolGetsItsRowBeforeAMessageGetsASecond(t *testing.T) {
+	var view pool.View
+	for _, name := range []string{"a", "b", "c", "d", "e", "f"} {
+		p := poolWith("pool-"+name, health.Stuck)
+		p.Cause = &pool.Cause{Object: "Machine/m", Message: "launching failed: " + strings.Repeat("and then ", 25) + "no quota"}
+		view.Pools = append(view.Pools, p)
+	}
+	view.Pools = append(view.Pools, poolWith("rolling", health.Progressing))
+
+	for _, test := range []struct{ height, wantPools, wantMessages int }{
+		{height: 12, wantPools: 3},
+		{height: 18, wantPools: 7},
+		{height: 24, wantPools: 7, wantMessages: 3},
+		{height: 30, wantPools: 7, wantMessages: 6},
+	} {
+		t.Run(fmt.Sprint(test.height), func(t *testing.T) {
+			text := strings.Join(drawn(t, view, 80, test.height), "\n")
+			assert.Equal(t, test.wantPools, strings.Count(text, " 3/6 "), text)
+			assert.Equal(t, test.wantMessages, strings.Count(text, "\n  launching failed"), text)
+			assert.Equal(t, test.wantMessages, strings.Count(text, "no quota"), text)
+			assert.Equal(t, test.wantPools < len(view.Pools), strings.Contains(text, "\nand "), text)
+		})
+	}
+}
+
+func TestTheViewOfOnePoolNamesItsTargetUnlessABlockerNeedsTheRow(t *testing.T) {
+	p := poolWith("workers", health.Progressing)
+	p.Summary = "6 of 6 machines are available."
+	p.Rollout.Target.Text = "4.19.5 -> 4.20.9"
+	p.Live.SecretState = "NewRollout"
+	p.Obstacle = &health.Obstacle{Sentence: "a budget blocks a drain"}
+	view := pool.View{ReadAt: noon, Pools: []*pool.Status{p}}
+
+	const target, blocker = "Change: 4.19.5 -> 4.20.9  Secrets: NewRollout", "A budget blocks a drain."
+	assert.Equal(t, []string{target, p.Summary, blocker}, drawn(t, view, 80, 24)[1:])
+	assert.Equal(t, []string{target, blocker}, drawn(t, view, 80, 6)[1:])
+	assert.Equal(t, []string{blocker}, drawn(t, view, 80, 4)[1:])
+
+	p.Rollout.Target.Text = strings.Repeat("new configuration, ", 9)
+	assert.Regexp(t, `^Change: new .*\.\.\.  Secrets: NewRollout$`, drawn(t, view, 80, 24)[1])
+}

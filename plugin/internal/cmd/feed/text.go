@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -50,4 +51,38 @@ func MachineCounts(s pool.Status) string {
 		parts = append(parts, fmt.Sprintf("%d desired", *s.Desired))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// LargeFleetSize is the number of pools above which a command prints only grouped changes of state.
+const LargeFleetSize = 50
+
+// FinishedMachines is the short line for a finished machine below the live view, such as "6 of 24 machines done".
+// It is "" for any other change.
+func FinishedMachines(c pool.Change) string {
+	if !c.FinishedMachine() || c.Now.Desired == nil {
+		return ""
+	}
+
+	desired := *c.Now.Desired
+	if !c.Before.Rolling && !c.Now.Rolling {
+		return fmt.Sprintf("%d available, %d desired", *c.Now.Available, desired)
+	}
+	if done := desired - *c.Now.Rollout.Outdated; done > 0 { // After a second edit, the extra machine is outdated too.
+		return fmt.Sprintf("%d of %d machines done", done, desired)
+	}
+	return ""
+}
+
+// NewTarget names what an edit has given a pool to roll out, such as "new target: 4.19.5 -> 4.20.9". It is ""
+// if that has not changed, or if the same line names the edit as its new cause.
+func NewTarget(c pool.Change) string {
+	if !c.HasNewTarget() || c.HasNewCause() && c.Now.Reason() == health.SpecChanged {
+		return ""
+	}
+
+	target := c.Now.Rollout.Target
+	if target.Text == c.Before.Rollout.Target.Text && target.Payload != "" {
+		return "new target: " + target.Text + " (payload " + target.Payload + ")"
+	}
+	return "new target: " + target.Text
 }

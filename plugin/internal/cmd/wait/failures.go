@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
@@ -16,6 +17,10 @@ const failureGracePeriod = 30 * time.Second
 // repairGracePeriod applies instead if the change may repair the failure. A controller notices a new
 // template or Secret only on its next retry, and Cluster API retries at least this often.
 const repairGracePeriod = 10 * time.Minute
+
+// inPlaceRetryPeriod is how long a node that has failed to update in place may retry. Its pool is Stuck at
+// once, but a fault such as a failed image pull often clears by itself.
+const inPlaceRetryPeriod = 2 * time.Minute
 
 // failure is a pool that has been failing without progress.
 type failure struct {
@@ -37,6 +42,9 @@ func (p *progress) trackFailures(r *pollResult) {
 	p.failures = nil
 	for _, s := range r.failures() {
 		f := failure{poolStatus: s, since: r.at, gracePeriod: failureGracePeriod}
+		if s.Reason() == nodepool.InPlaceFailed && r.at.Sub(s.Since) < inPlaceRetryPeriod+failureGracePeriod {
+			f.gracePeriod += inPlaceRetryPeriod
+		}
 		if p.mayRecover(s) {
 			f.gracePeriod = repairGracePeriod
 			r.notices = append(r.notices, fmt.Sprintf("%s gets %s to recover, as the change may repair it", s.ID, repairGracePeriod))

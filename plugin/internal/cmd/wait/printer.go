@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -124,20 +125,38 @@ func revisionMessage(r *pollResult) string {
 func (p *printer) poolEvents(r *pollResult) []feed.Event {
 	var out []feed.Event
 	now := lists.Map(r.all(), func(s poolStatus) pool.Status { return s.Status })
-	getsLine := pool.Change.Progressed
-	if p.screen.CanDraw() { // The live view shows the rest.
-		getsLine = func(c pool.Change) bool { return c.Before == nil || c.Before.Health != c.Now.Health }
-	}
 	for _, c := range pool.Diff(p.lastPools, now) {
 		switch {
-		case c.Now != nil && getsLine(c):
-			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: poolStatus{Status: *c.Now}.String()})
-		case c.Now == nil && c.Before.Kind != "Cluster":
+		case c.Now != nil:
+			if message := p.describe(c, len(now)); message != "" {
+				out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: message})
+			}
+		case c.Before.Kind != "Cluster":
 			out = append(out, feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"})
 		}
 	}
 	p.lastPools = now
 	return out
+}
+
+// describe returns the message for a new or changed pool, or "" if the change gets no line.
+func (p *printer) describe(c pool.Change, poolCount int) string {
+	hasLiveView := p.screen.CanDraw() // It shows what the lines leave out.
+	sameHealth := c.Before != nil && c.Before.Health == c.Now.Health
+	switch {
+	case hasLiveView && poolCount > feed.LargeFleetSize && sameHealth:
+		return ""
+	case hasLiveView && !c.IsMilestone():
+		return feed.FinishedMachines(c)
+	case !c.Progressed():
+		return ""
+	}
+
+	message := poolStatus{Status: *c.Now}.String()
+	if target := feed.NewTarget(c); target != "" {
+		message += "; " + target
+	}
+	return message
 }
 
 // minGroupedPools is the number of pools from which equal changes share one line.
@@ -182,7 +201,7 @@ func (p *printer) printFailures(failures []poolStatus) error {
 		for _, advice := range s.Advice {
 			lines = append(lines, "  "+advice)
 		}
-		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s%s", strings.ToLower(s.Kind), s.Name, s.Namespace, p.clusterFlags))
+		lines = append(lines, "  Details: "+shell.Command("kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace)+p.clusterFlags)
 	}
 	healths := lists.SortedUnique(lists.Map(failures, func(s poolStatus) string { return string(s.Health) }))
 	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)

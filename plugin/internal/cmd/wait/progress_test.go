@@ -14,6 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
@@ -53,6 +54,9 @@ func TestVerdicts(t *testing.T) {
 	toRepair.pools[0].awaitsRepair = true
 	moved := only(withHealth("a", health.Stuck, 0))
 	moved.pools[0].generation++
+	failedInPlace := only(withHealth("a", health.Stuck, 1))
+	failedInPlace.pools[0].Cause = &pool.Cause{Reason: nodepool.InPlaceFailed}
+	failedInPlace.pools[0].Since = time.Unix(0, 0)
 	rolledBack := healthy
 	rolledBack.rolledBack = []string{"NodePool clusters/a"}
 	for name, c := range map[string]struct {
@@ -72,6 +76,8 @@ func TestVerdicts(t *testing.T) {
 		"a suspended pool":              {[]pollResult{only(withHealth("a", health.Suspended, 2))}, pollLater},
 		"a pool without status":         {[]pollResult{only(withHealth("a", health.Unknown, 0))}, pollLater},
 		"a short failure":               {[]pollResult{stuck, stuck}, pollLater},
+		"a node retries in place":       {slices.Repeat([]pollResult{failedInPlace}, 8), pollLater},
+		"a node keeps failing in place": {slices.Repeat([]pollResult{failedInPlace}, 9), failed},
 		"a lasting failure":             {[]pollResult{stuck, stuck, stuck}, failed},
 		"a failure with progress":       {[]pollResult{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, pollLater},
 		"a failure with an edit":        {[]pollResult{stuck, stuck, edited}, pollLater},

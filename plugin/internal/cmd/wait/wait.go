@@ -134,7 +134,7 @@ func (o *Options) Run(ctx context.Context) error {
 
 	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
-	defer out.screen.Erase()
+	defer out.screen.CloseWith(ctx)()
 	out.clusterFlags = workdir.ShellSuffix(live.NewConnection(o.Config, o.ErrOut).Args())
 	var clusters []model.Reference
 	if o.change.hasChange() {

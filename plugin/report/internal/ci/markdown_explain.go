@@ -57,14 +57,14 @@ func (m *markdown) writeMachines(t explain.MachineTable) {
 	if len(t.Rows) == 0 {
 		return
 	}
-	if t.InPlace {
+	if t.HidesVersions {
 		m.printf("| Name | Node | Status | Age |\n|---|---|---|---|\n")
 	} else {
 		m.printf("| Name | Node | Version | Up to date | Status | Age |\n|---|---|---|---|---|---|\n")
 	}
 	for _, r := range t.Rows {
 		cells := []string{r.Name, r.Node, r.Version, r.UpToDate, r.Status, r.Age}
-		if t.InPlace {
+		if t.HidesVersions {
 			cells = []string{r.Name, r.Node, r.Status, r.Age}
 		}
 		m.printf("| %s |\n", strings.Join(lists.Map(cells, escapeMarkdown), " | "))

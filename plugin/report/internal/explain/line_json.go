@@ -26,10 +26,11 @@ type lineJSON struct {
 	// Why and Next are the cause and the advice for a pool that is not Healthy.
 	Why  []string `json:"why"`
 	Next []string `json:"next"`
-	// Now, SecretState and EditPending are missing in the shards of older releases.
+	// Now, SecretState, EditPending and Obstacle are missing in the shards of older releases.
 	Now         time.Time `json:"now,omitzero"`
 	SecretState string    `json:"secrets,omitempty"`
 	EditPending bool      `json:"editPending,omitempty"`
+	Obstacle    string    `json:"obstacle,omitempty"`
 }
 
 // storedStrings returns the fields that lineJSON.Texts stores, in their stored order.
@@ -49,6 +50,9 @@ func (l *Line) MarshalJSON() ([]byte, error) {
 		Now:         l.now,
 		SecretState: l.secretState,
 		EditPending: l.editPending,
+	}
+	if l.Obstacle != nil {
+		out.Obstacle = l.Obstacle.Brief
 	}
 	if l.Health != health.Healthy {
 		out.Why, out.Next = l.whyAndNext()
@@ -77,11 +81,15 @@ func (l *Line) UnmarshalJSON(data []byte) error {
 	l.now = in.Now
 	l.secretState = in.SecretState
 	l.editPending = in.EditPending
+	if in.Obstacle != "" {
+		l.Obstacle = &health.Obstacle{Brief: in.Obstacle}
+	}
 	return nil
 }
 
 // Restore completes a decoded line. Every JSON report has the status, findings and notes of its pools, so
 // lineJSON does not repeat them.
 func Restore(l *Line, status pool.Status, findings []model.Finding, missing []model.NotEvaluated) {
+	status.Obstacle = l.Obstacle // The overview lacks it.
 	l.Status, l.findings, l.notEvaluated = status, findings, missing
 }

@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
@@ -31,21 +32,26 @@ type liveView struct {
 // onePool is a short form of the pool's page:
 //
 //	MachineDeployment fleet/shop-api  Progressing for 52m  (as of 12:00:00Z)
+//	Change: v1.32.5 -> v1.33.2
 //	30 of 30 machines are available; 31 exist (1 extra): 13 up to date, 18 outdated.
 //	About 70m left if the recent pace holds (one machine every 4m).
 //	  NAME                   VERSION   UP-TO-DATE   STATUS             AGE
 //	  shop-api-l2xlf-jjqz6   v1.32.5   no           draining for 40s   30d
 func (v liveView) onePool(p *pool.Status, maxRows int) []string {
-	rows := slices.Concat(
-		v.paragraph(v.Headline),
-		v.head(poolTitle(v.style, *p, v.ReadAt)),
-		v.paragraph(p.Summary),
-		v.paragraph(display.Sentence(v.situation(p))),
-		v.indented(v.reportedError(p), sectionIndent),
-	)
+	headline, target, summary := v.paragraph(v.Headline), v.target(p), v.paragraph(p.Summary)
+	title := v.head(poolTitle(v.style, *p, v.ReadAt))
+	situation := slices.Concat(v.paragraph(display.Sentence(v.situation(p))), v.indented(v.reportedError(p), sectionIndent))
+
+	// In a low window, these give way to a blocker, in this order.
+	for _, part := range []*[]string{&summary, &headline, &target} {
+		if isBlocked(p) && len(headline)+len(title)+len(target)+len(summary)+len(situation) > maxRows {
+			*part = nil
+		}
+	}
+	rows := slices.Concat(headline, title, target, summary, situation)
 
 	const headerAndOneMachine = 2
-	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt, pool: p, inPlace: liveOf(p).InPlace})
+	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt})
 	if len(machines.Rows) == 0 || maxRows-len(rows) < headerAndOneMachine {
 		return rows
 	}
@@ -53,6 +59,26 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 		rows = append(rows, display.ScreenRows(v.style, sectionIndent+line)...)
 	}
 	return rows
+}
+
+func isBlocked(p *pool.Status) bool { return p.Failing() || p.Obstacle != nil }
+
+// target returns at most one row, such as "Change: 4.19.5 -> 4.20.9  Secrets: NewRollout".
+func (v liveView) target(p *pool.Status) []string {
+	change, secrets := "", ""
+	if state := liveOf(p).SecretState; state != "" {
+		secrets = "Secrets: " + state
+	}
+	if text := p.Rollout.Target.Text; text != "" {
+		const shortest = len("Change: v1.33.2...")
+		change = display.WithoutEnd("Change: "+display.Clean(text), max(shortest, v.style.Width-len("  "+secrets)))
+	}
+
+	row := display.JoinNonEmpty("  ", change, secrets)
+	if row == "" {
+		return nil
+	}
+	return firstOf(display.ScreenRows(v.style, row), 1)
 }
 
 // situation says how long the pool will take, or else what holds it up.
@@ -73,7 +99,7 @@ func (v liveView) situation(p *pool.Status) string {
 }
 
 // reportedError returns the controller's message if the cause of a failure is not a recognized one. The situation
-// then says little more than "the update of the machines is blocked".
+// then says little more than "the in-place update of Node rack-6 has failed".
 func (v liveView) reportedError(p *pool.Status) string {
 	if !p.Failing() || p.Cause == nil || p.Cause.Summary == "" || p.Cause.Brief != "" {
 		return ""
@@ -99,20 +125,70 @@ func (v liveView) severalPools(maxRows int) []string {
 	// Only the pools that can fit are laid out, so that a frame is cheap in a large fleet.
 	t := table{report: &Explain{}, lines: lists.Map(firstOf(listed, maxRows), v.line), style: v.style}
 	t.keepsNamespace = slices.ContainsFunc(v.Pools, func(p *pool.Status) bool { return p.Namespace != listed[0].Namespace })
-	header, entries := t.briefRows()
-	entries[0] = header + "\n" + entries[0]
-	for i, entry := range entries {
-		room := maxRows - len(rows) - len(v.hiddenPools(listed[i+1:]))
-		needed := 1
-		if i == 0 {
-			needed += len(display.ScreenRows(v.style, header))
-		}
-		if room < needed {
-			return append(rows, v.hiddenPools(listed[i:])...)
-		}
-		rows = append(rows, firstOf(slices.Concat(display.ScreenRows(v.style, entry), v.indented(v.remark(listed[i]), sectionIndent)), room)...)
+	header, texts := t.briefRows()
+	rows = append(rows, display.ScreenRows(v.style, header)...)
+	entries := make([][]string, len(texts))
+	for i, text := range texts {
+		entries[i] = slices.Concat(display.ScreenRows(v.style, text), v.indented(v.remark(listed[i]), sectionIndent))
 	}
-	return rows
+
+	heights := v.shareRows(listed, entries, maxRows-len(rows))
+	if len(heights) == 0 {
+		return append(v.head(cmp.Or(v.Headline, countByHealth(v.Pools))), v.hiddenPools(listed)...)
+	}
+	for i, height := range heights {
+		rows = append(rows, v.shortened(entries[i], height)...)
+	}
+	return append(rows, v.hiddenPools(listed[len(heights):])...)
+}
+
+// shareRows returns how many rows each of the first pools gets. An entry is a pool's row and the messages below
+// it. The pools that fail or are blocked all get their row first, and then one row of their messages at a time.
+// The other pools get what is left.
+func (v liveView) shareRows(listed []*pool.Status, entries [][]string, room int) []int {
+	var heights []int
+	used := 0
+	fits := func(shownPools int) bool { return used+1+len(v.hiddenPools(listed[shownPools:])) <= room }
+	addPool := func() bool {
+		if len(heights) == len(entries) || !fits(len(heights)+1) {
+			return false
+		}
+		heights = append(heights, 1)
+		used++
+		return true
+	}
+	addMessages := func() {
+		for height := 2; slices.ContainsFunc(entries[:len(heights)], func(e []string) bool { return len(e) >= height }); height++ {
+			for i := range heights {
+				if heights[i] < height && height <= len(entries[i]) && fits(len(heights)) {
+					heights[i]++
+					used++
+				}
+			}
+		}
+	}
+
+	for slices.ContainsFunc(listed[len(heights):], isBlocked) {
+		if !addPool() {
+			break
+		}
+	}
+	addMessages()
+	for addPool() {
+		addMessages()
+	}
+	return heights
+}
+
+// shortened cuts an entry to height rows. The last row keeps the end of the message, which has the root cause.
+func (v liveView) shortened(entry []string, height int) []string {
+	if height == 1 || height == len(entry) {
+		return entry[:height]
+	}
+
+	rest := strings.Join(lists.Map(entry[height-1:], strings.TrimSpace), " ")
+	last := display.ScreenRows(v.style, sectionIndent+display.WithoutMiddle(rest, v.style.Width-len(sectionIndent)))
+	return append(slices.Clone(entry[:height-1]), last[0])
 }
 
 // compareUrgency puts the worst health first, and within it the pools that something blocks.
@@ -146,7 +222,7 @@ func waitsForEdit(p *pool.Status) bool {
 func (v liveView) remark(p *pool.Status) string {
 	switch {
 	case p.Obstacle != nil:
-		return p.Obstacle.Brief
+		return "" // The table has it.
 	case waitsForEdit(p):
 		return "waiting for " + p.WaitingFor
 	case v.showsTimeLeft(p):

@@ -25,16 +25,10 @@ func liveNodePool(t *testing.T, name string) pool.Status {
 }
 
 func TestLiveViewQuotesOnlyAnUnrecognizedCause(t *testing.T) {
-	assert.Contains(t, liveText(liveNodePool(t, "signage")), "is blocked.\n  InplaceUpgradeFailed: node signage-b: the disk is full\n")
+	assert.Contains(t, liveText(liveNodePool(t, "signage")), "Node signage-b has failed.\n  InplaceUpgradeFailed: node signage-b: the disk is full\n")
 	assert.NotContains(t, liveText(liveNodePool(t, "drained")), "cannot evict pod")
 }
 
 func TestLiveViewMarksOnlyTheNodeWhoseUpdateFailed(t *testing.T) {
-	s := liveNodePool(t, "signage")
-	s.Cause.Message = "Node signage-c in nodepool degraded: cannot reach node signage-a"
-	assert.Regexp(t, `signage-c +update failed .*\n  2 more +running$`, liveText(s))
-
-	for _, s.Cause.Message = range []string{"Node signage-c2 in nodepool degraded: it is gone", "the disk is full"} {
-		assert.NotContains(t, liveText(s), "update failed")
-	}
+	assert.Regexp(t, `signage-b +update failed .*\n  2 more +running$`, liveText(liveNodePool(t, "signage")))
 }

@@ -56,10 +56,7 @@ func quotedText(o health.Observation) string {
 // quotedLines returns the conditions and Events that the page quotes in its sections about the cause, about
 // what the pool waits for, and about the machines that the user named.
 func (p poolPage) quotedLines() []string {
-	shown := p.quotedCauses()
-	if p.wait.Sentence != "" {
-		shown = append(shown, p.wait.Report.String())
-	}
+	shown := append(p.quotedCauses(), p.waitDetails()...)
 	for _, m := range p.machines {
 		shown = append(shown, p.machineDetails(m)...)
 	}

@@ -32,6 +32,6 @@ func QuotesControllers(d *Explain) bool {
 		}
 	}
 
-	observed := func(l *Line) bool { return len(l.Observations) > 0 }
+	observed := func(l *Line) bool { return len(l.Observations) > 0 || l.Obstacle != nil }
 	return len(d.Others) > 0 || slices.ContainsFunc(RowLines(d), observed)
 }

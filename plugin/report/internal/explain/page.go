@@ -205,7 +205,7 @@ func (p poolPage) waitSentence() string {
 
 // waitDetails returns what the awaited object reports about itself.
 func (p poolPage) waitDetails() []string {
-	if p.wait.Sentence == "" {
+	if p.wait.Report.Object == nil {
 		return nil
 	}
 	return []string{p.wait.Report.String()}

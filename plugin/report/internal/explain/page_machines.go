@@ -2,14 +2,11 @@ package explain
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -20,8 +17,8 @@ const maxMachines = 5
 // MachineTable lists a pool's machines.
 type MachineTable struct {
 	Rows []MachineRow
-	// InPlace omits Version and UpToDate, because the Machines of a NodePool do not show an update in place.
-	InPlace bool
+	// HidesVersions omits Version and UpToDate, because no Machine shows how far its update in place is.
+	HidesVersions bool
 }
 
 // MachineRow has the cells of one machine. A cell is "?" if its value is unknown. A group of machines has a
@@ -35,9 +32,7 @@ type MachineRow struct {
 const unknownCell, noNode = "?", "-"
 
 type machineTableOptions struct {
-	now     time.Time
-	pool    *pool.Status
-	inPlace bool
+	now time.Time
 	// all names every machine.
 	all bool
 }
@@ -45,7 +40,6 @@ type machineTableOptions struct {
 // newMachineTable names the most important machines, which health.ListMachines puts first, and groups the
 // others. It has no rows if all machines are at rest.
 func newMachineTable(machines []health.MachineState, o machineTableOptions) MachineTable {
-	machines = withFailedUpdateFirst(machines, o.pool)
 	named := len(machines)
 	if !o.all {
 		named = min(maxMachines, cmp.Or(countUpToRank(machines, health.MachineInStep), countUpToRank(machines, health.MachineOutdated)))
@@ -54,31 +48,21 @@ func newMachineTable(machines []health.MachineState, o machineTableOptions) Mach
 		return MachineTable{}
 	}
 
-	groups := lists.GroupBy(machines[named:], o.sharedCells)
-	return MachineTable{Rows: append(lists.Map(machines[:named], o.machineRow), lists.Map(groups, o.groupRow)...), InPlace: o.inPlace}
+	hidesVersions := !slices.ContainsFunc(machines, showsUpdate)
+	groups := lists.GroupBy(machines[named:], func(m health.MachineState) MachineRow {
+		if hidesVersions {
+			return MachineRow{Status: sharedCells(m).Status}
+		}
+		return sharedCells(m)
+	})
+	return MachineTable{
+		Rows:          append(lists.Map(machines[:named], o.machineRow), lists.Map(groups, o.groupRow)...),
+		HidesVersions: hidesVersions,
+	}
 }
 
-// failedNode finds the name in HyperShift's message "Node NAME in nodepool degraded: REASON".
-var failedNode = regexp.MustCompile(`\b[Nn]ode ([^\s:]+)`)
-
-// withFailedUpdateFirst marks the machine whose update in place has failed. Its Machine stays Running, and only
-// the NodePool's message names its Node.
-func withFailedUpdateFirst(machines []health.MachineState, p *pool.Status) []health.MachineState {
-	if p.Reason() != nodepool.InPlaceFailed {
-		return machines
-	}
-	match := failedNode.FindStringSubmatch(p.Cause.Message)
-	i := slices.IndexFunc(machines, func(m health.MachineState) bool {
-		return match != nil && m.Object.Find("status", "nodeRef", "name").Text() == match[1]
-	})
-	if i < 0 {
-		return machines
-	}
-
-	failed := machines[i]
-	failed.Rank, failed.Health = health.MachineInCause, health.Degraded
-	failed.Step = cmp.Or(failed.Step, "update failed")
-	return slices.Concat([]health.MachineState{failed}, machines[:i], machines[i+1:])
+func showsUpdate(m health.MachineState) bool {
+	return !m.InPlace || m.Version != "" && m.UpToDate != nil
 }
 
 func countUpToRank(machines []health.MachineState, rank health.MachineRank) int {
@@ -86,26 +70,19 @@ func countUpToRank(machines []health.MachineState, rank health.MachineRank) int 
 }
 
 // sharedCells returns the cells in which the machines of a group agree.
-func (o machineTableOptions) sharedCells(m health.MachineState) MachineRow {
-	status := m.Object.Find("status")
-	row := MachineRow{Status: cmp.Or(m.Step, strings.ToLower(status.Find("phase").Text()), unknownCell)}
-	if o.inPlace {
-		return row
+func sharedCells(m health.MachineState) MachineRow {
+	return MachineRow{
+		Version:  cmp.Or(m.Version, unknownCell),
+		UpToDate: yesOrNo(m.UpToDate),
+		Status:   cmp.Or(m.Step, strings.ToLower(m.Object.Find("status", "phase").Text()), unknownCell),
 	}
-
-	row.UpToDate = yesOrNo(m.UpToDate)
-	row.Version = cmp.Or(m.Object.Find("spec", "version").Text(), unknownCell)
-	if !o.pool.IsNodePool() { // A NodePool's version is an OpenShift release, which no kubelet reports.
-		row.Version = cmp.Or(status.Find("nodeInfo", "kubeletVersion").Text(), row.Version)
-	}
-	return row
 }
 
 func (o machineTableOptions) groupRow(group []health.MachineState) MachineRow {
 	if len(group) == 1 {
 		return o.machineRow(group[0])
 	}
-	row := o.sharedCells(group[0])
+	row := sharedCells(group[0])
 	row.Name = display.Thousands(len(group)) + " more"
 	row.Health = slices.MinFunc(group, func(a, b health.MachineState) int { return a.Health.Rank() - b.Health.Rank() }).Health
 	return row
@@ -113,7 +90,7 @@ func (o machineTableOptions) groupRow(group []health.MachineState) MachineRow {
 
 func (o machineTableOptions) machineRow(m health.MachineState) MachineRow {
 	status := m.Object.Find("status")
-	row := o.sharedCells(m)
+	row := sharedCells(m)
 	row.Name = m.Object.Name
 	row.Health = m.Health
 	row.Node = cmp.Or(status.Find("nodeRef", "name").Text(), noNode)
@@ -146,9 +123,7 @@ func yesOrNo(answer *bool) string {
 //	  shop-web-7d9fk-q5nwz   ip-10-0-4-7   v1.32.1   no           draining for 42m   203d
 //	  3 more                               v1.33.1   yes          running
 func (p poolPage) machinesSection(s display.Style) pageSection {
-	t := newMachineTable(health.ListMachines(p.report), machineTableOptions{
-		now: p.now, pool: &p.Status, inPlace: p.report.Strategy == health.InPlace, all: s.Wide,
-	})
+	t := newMachineTable(health.ListMachines(p.report), machineTableOptions{now: p.now, all: s.Wide})
 	if len(t.Rows) == 0 {
 		return pageSection{}
 	}
@@ -175,7 +150,7 @@ func (t MachineTable) lines(s display.Style) []string {
 	})
 	machineAge := columnOf("AGE", droppedFirst, func(r MachineRow) string { return r.Age })
 	shown := func(columns ...*display.Column) []*display.Column {
-		return slices.DeleteFunc(columns, func(c *display.Column) bool { return t.InPlace && (c == version || c == upToDate) })
+		return slices.DeleteFunc(columns, func(c *display.Column) bool { return t.HidesVersions && (c == version || c == upToDate) })
 	}
 	if s.Width == 0 || display.TableWidth(shown(name, node, upToDate, status)) <= s.Width {
 		return tableLines(shown(name, node, version, upToDate, status, machineAge), s)

@@ -36,6 +36,9 @@ func (t table) briefRows() (header string, rows []string) {
 		if causeGoesBelowRow(l, causeWidth) {
 			rows[i] += "\n" + t.style.Wrap(display.WithoutMiddle(display.Clean(causeText(l)), quoteLength), "  ", "  ")
 		}
+		if l.Obstacle != nil {
+			rows[i] += "\n" + t.style.Wrap(display.WithoutMiddle(display.Clean(l.Obstacle.Brief), quoteLength), "  ", "  ")
+		}
 	}
 	return header, rows
 }

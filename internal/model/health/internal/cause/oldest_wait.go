@@ -37,10 +37,12 @@ func DiagnoseBlocker(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 	if diagnosis.Blamed != nil || (diagnosis.Health != Progressing && diagnosis.Health != Deleting) {
 		return Diagnosis{}
 	}
-	return explainOldest(analysis, lists.Filter(analysis.Steps.OverdueOrBlocking, func(unmet steps.Unmet) bool {
+	blockers := lists.Filter(analysis.Steps.OverdueOrBlocking, func(unmet steps.Unmet) bool {
 		// The other routine blockers, such as the preflight checks of a control plane, recur with every machine.
 		return unmet.ReportAs == steps.Blocking && isWorthShowing(unmet) && (unmet.Step == steps.Drain || !unmet.IsRoutine())
-	}))
+	})
+	failedUpdates := lists.Filter(analysis.Steps.StillWaiting, func(unmet steps.Unmet) bool { return unmet.SpecialCase == steps.InPlaceFailure })
+	return explainOldest(analysis, append(blockers, failedUpdates...))
 }
 
 // DiagnoseMachine diagnoses the step that one Machine is at. Its Blamed is nil if the Machine is at none.
@@ -90,7 +92,7 @@ func compareWaits(a, b steps.Unmet) int {
 
 func waitRank(unmet steps.Unmet) int {
 	// Some blockers are routine in a normal rollout, such as an eviction that is refused for a while.
-	isFailure := unmet.IsOverdueOrBlocking() && !unmet.IsRoutine()
+	isFailure := unmet.IsOverdueOrBlocking() && !unmet.IsRoutine() || unmet.SpecialCase == steps.InPlaceFailure
 	switch {
 	case isFailure:
 		return 0

@@ -22,6 +22,13 @@ func explainProgress(analysis Analysis) Diagnosis {
 	invisibleInCounters := analysis.Tree.ProviderReplacesInstances() && analysis.Tree.Work == tree.NoWork
 	diagnosis := Diagnosis{Since: workStart(analysis, running)}
 
+	// A rollout that no controller has begun is as old as its edit, and not as old as the machines.
+	counts := analysis.Tree.Counts
+	hasNotBegun := unseen && len(running) == 0 && analysis.Tree.IsRollingOut() && !tree.KnownGreater(counts.Total, counts.UpToDate)
+	if hasNotBegun && !edit.Since.IsZero() {
+		diagnosis.Since = edit.Since
+	}
+
 	switch {
 	case len(analysis.Edits) > 0:
 		diagnosis.Chain = []chain.Link{{Object: analysis.Tree.Pool.Object, Reason: SpecChanged, Message: strings.Join(analysis.Edits, "; ")}}

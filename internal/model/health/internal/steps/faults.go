@@ -52,11 +52,25 @@ func knownFaults(in *Input) []observation {
 			found = append(found, observeAwaitedUpgrade(unmet, *f.AwaitedUpgrade))
 		case conditions.StopsNodePoolReconcile(f.Condition):
 			found = append(found, stoppedReconcile(unmet))
+		case f.Step == UpdateMachines && in.Tree.Strategy == tree.InPlace:
+			found = append(found, observeInPlaceFailure(in, unmet))
 		default:
 			found = append(found, observeFault(in, f, unmet))
 		}
 	}
 	return found
+}
+
+// observeInPlaceFailure makes a failed node overdue at once, unless the user has raised all limits. HyperShift's
+// upgrader stops the whole pool for it, and first reports that in an annotation, which has no time. A limit
+// for the NodePool's later copy would turn the pool from Stuck back to Progressing.
+func observeInPlaceFailure(in *Input, unmet Unmet) observation {
+	unmet.SpecialCase = InPlaceFailure
+	unmet.PoolEffect = ProvesPendingWork
+	if in.Clock.StuckAfter > 0 {
+		return observation{unmet: unmet, limit: after(in.Clock.StuckAfter)}
+	}
+	return observation{unmet: unmet, limit: alreadyOverdue}
 }
 
 // observeFault chooses the fault's time limit, and how it affects the pool's work.

@@ -27,7 +27,11 @@ func observeProvisioning(in *Input, unmet Unmet) observation {
 		return observation{unmet: explainProvisioning(in, unmet, times.lastSuccessAt), limit: limit, listedAtOnce: true}
 	}
 
+	if unmet.Step == JoinNode && in.Tree.InPlaceUpdate.Machines[unmet.Object.Object].Rebooting {
+		unmet.SpecialCase = InPlaceReboot
+	}
 	explain := func(in *Input, overdue Unmet) Unmet {
+		overdue.SpecialCase = NoSpecialCase // No reboot takes that long.
 		// Whatever cause is found, an outdated Machine still blocks nothing.
 		return withEffectOnPool(explainProvisioning(in, overdue, times.lastSuccessAt))
 	}

@@ -43,7 +43,8 @@ func remediationLoop(in *Input, earlier UnmetList) []observation {
 	if _, unseen := in.UnobservedEdit(); unseen || !isChangingOrUnavailable(in, earlier) {
 		return nil // no controller is replacing machines for the present spec
 	}
-	if waitsByDesign(in, earlier) || earlier.AnyOverdueOrBlocking(explainsStandstill) {
+	explainsWait := func(unmet Unmet) bool { return explainsStandstill(unmet) && !isSlowInstance(in, unmet) }
+	if waitsByDesign(in, earlier) || earlier.AnyOverdueOrBlocking(explainsWait) {
 		return nil // something else explains the long wait
 	}
 
@@ -69,6 +70,19 @@ func remediationLoop(in *Input, earlier UnmetList) []observation {
 		unmet.SpecialCase = RemediationLoop
 	}
 	return []observation{{unmet: unmet, limit: alreadyOverdue}}
+}
+
+// isSlowInstance reports whether a Machine waits for its instance without an error, and a health check has yet
+// to delete it. With a startup timeout of 30 minutes, each Machine of a loop is overdue for its last 15.
+// A Machine that has outlived the timeout shows that nothing replaces it.
+func isSlowInstance(in *Input, unmet Unmet) bool {
+	m := unmet.Object
+	if unmet.Step != CreateInstance || !m.IsMachine() || m.HasJoined() || unmet.RootCause().Significance == chain.ReportsError {
+		return false
+	}
+
+	check, timeout := in.Tree.StartupTimeout(m)
+	return check != nil && !in.Clock.Timer.Reached(m.CreatedAt.Add(timeout+clockSkew))
 }
 
 // findLoop returns the first of three signs of a loop that the input has.

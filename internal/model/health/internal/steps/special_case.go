@@ -27,6 +27,8 @@ const (
 	NodeHasOtherProviderID
 	InPlaceStall
 	InPlaceDrain
+	InPlaceFailure
+	InPlaceReboot
 	InstancesWithoutNodes
 	StaleReplicaCount
 	WrongKubelet

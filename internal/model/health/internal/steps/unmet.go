@@ -112,6 +112,11 @@ const (
 // IsOverdue reports whether the limit has passed.
 func (u Unmet) IsOverdue() bool { return u.State == Overdue }
 
+// IsNewMachine reports whether a Machine awaits its first status, and is within the limit for that.
+func (u Unmet) IsNewMachine() bool {
+	return u.Step == CreateMachine && u.Object.IsMachine() && !u.Object.HasStatus() && !u.IsOverdue()
+}
+
 // HasRealCondition reports whether a controller wrote Condition, and not this plugin.
 func (u Unmet) HasRealCondition() bool { return u.Condition.Type != "" }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Advice returns what the user should do about a pool, the most useful line first. A failing pool gets
@@ -52,9 +53,9 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	}
 
 	advice := adviceForStep(t, diagnosis)
-	// Imaging a physical host can take longer than the health check allows.
-	if failing.ReportAs == steps.Looping && failing.Step == steps.CreateInstance && failing.SpecialCase == steps.NoSpecialCase && t.IsBareMetal() {
-		advice = append(advice, expandPlaceholders(t, failing, "if the hosts are merely slow, "+raiseStartupPlaceholder))
+	// If the provider reports no error, creating an instance may just take longer than the health check allows.
+	if failing.ReportAs == steps.Looping && failing.Step == steps.CreateInstance && failing.SpecialCase == steps.NoSpecialCase && !t.IsMachinePool() {
+		advice = append(advice, expandPlaceholders(t, failing, "if the instances are merely slow, "+raiseStartupPlaceholder))
 	}
 	// The step's advice normally names a missing network plugin. But if a health check keeps replacing the
 	// machines, that advice is about the loop.
@@ -97,7 +98,8 @@ func adviceForStep(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	}
 
 	ref := t.ClusterInfrastructureReference()
-	checkExists := "check that the cluster's " + ref.Kind + " still exists: kubectl get " + strings.ToLower(ref.Kind) + " " + ref.Name + " -n " + ref.Namespace
+	checkExists := "check that the cluster's " + ref.Kind + " still exists: " +
+		shell.Command("kubectl get %s %s -n %s", strings.ToLower(ref.Kind), ref.Name, ref.Namespace) + model.ContextFlag(t.Pool.Object)
 
 	// If the cluster's infrastructure object is missing during a deletion, it was probably deleted too
 	// early, so that advice goes first. At other times the dump probably just lacks it.
@@ -116,7 +118,8 @@ func adviceForExternalCause(t *tree.Tree, link chain.Link) string {
 	case link.Object == t.Pool.Object:
 		return strings.ReplaceAll(fixCondition, logsPlaceholder, logsOf(t, link.Object.Reference()))
 	case link.Object.GroupKind() == tree.DeploymentKind:
-		return "repair " + kindAndName(link.Object) + " first; to see why it is down, describe its pods: kubectl describe pods -n " + link.Object.Namespace + " " + link.Object.Name
+		return "repair " + kindAndName(link.Object) + " first; to see why it is down, describe its pods: " +
+			shell.Command("kubectl describe pods -n %s %s", link.Object.Namespace, link.Object.Name) + model.ContextFlag(t.Pool.Object)
 	}
 	return "repair " + kindAndName(link.Object) + " first; " + subjectOf(t) + " then continues by itself"
 }

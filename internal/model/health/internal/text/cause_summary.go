@@ -62,7 +62,7 @@ func blamesOtherObject(t *tree.Tree, diagnosis cause.Diagnosis) bool {
 // summarizeSpecialCase returns the summary of a special case, or zero if there is none. Some cases have
 // only a Brief, and keep the step's default Sentence.
 func summarizeSpecialCase(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
-	if diagnosis.ExternalCause != nil {
+	if diagnosis.ExternalCause != nil || diagnosis.Blamed.SpecialCase == steps.InPlaceReboot {
 		return CauseSummary{}
 	}
 

@@ -3,9 +3,11 @@ package text
 import (
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // memberChecksByKind says how to check the members of the control planes that do not run etcd in pods.
@@ -59,7 +61,7 @@ func adviceForControlPlane(t *tree.Tree, link chain.Link) string {
 		return advice + "; the conditions of the HostedCluster tell why it fails"
 	}
 	return advice + "; to see why it fails, add it with its Machines to the input, or read the cluster: " +
-		"kubectl rollout-pin explain cluster/" + link.Object.Name + " -n " + link.Object.Namespace
+		shell.Command("kubectl rollout-pin explain cluster/%s -n %s", link.Object.Name, link.Object.Namespace) + model.ContextFlag(t.Pool.Object)
 }
 
 // adviceForMemberPod returns the advice for a control plane Machine with a failing condition about a
@@ -71,7 +73,7 @@ func adviceForMemberPod(unmet steps.Unmet) string {
 			"and the bootstrap and kubelet logs on " + hostPlaceholder
 	case staticPod(unmet) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
-			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(unmet)
+			"or in the workload cluster: " + shell.Command("kubectl logs -n kube-system %s", staticPod(unmet))
 	case unmet.Condition.Status == "Unknown":
 		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterPlaceholder +
 			"-kubeconfig reaches the API server; the error is in the controller's logs" + logsPlaceholder

@@ -2,7 +2,6 @@ package text
 
 import (
 	"cmp"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
@@ -10,25 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-const (
-	// startupAnnotation is copied into the health check by HyperShift's operator, which reverts direct edits.
-	startupAnnotation = "hypershift.openshift.io/machine-health-check-node-startup-timeout"
-	// defaultStartup is the timeout of a MachineHealthCheck that sets none.
-	defaultStartup = 10 * time.Minute
-)
+// startupAnnotation is copied into the health check by HyperShift's operator, which reverts direct edits.
+const startupAnnotation = "hypershift.openshift.io/machine-health-check-node-startup-timeout"
 
 // raiseStartupTimeout returns advice that names a Machine's node startup timeout, and where to edit it.
 func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
-	var check *tree.Object
-	var shortest time.Duration
-	for _, candidate := range t.HealthChecksOf(m) {
-		limit := cmp.Or(tree.Timeout(candidate.Find("spec"), "checks", "nodeStartupTimeout"), defaultStartup)
-		if check == nil || limit < shortest {
-			check = candidate
-			shortest = limit
-		}
-	}
-
+	check, shortest := t.StartupTimeout(m)
 	raise := "raise the health check's node startup timeout"
 	if check != nil {
 		raise += " of " + duration.HumanDuration(shortest)

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Hold describes a step at which the pool waits by design.
@@ -31,6 +32,7 @@ func OnDeleteHold(pool *model.Object, namespace string) steps.Hold {
 		Object:    pool,
 		Condition: tree.Condition{Reason: "OnDelete", Message: "with the strategy OnDelete, a machine is replaced only when you delete it"},
 		Until:     "the outdated machines to be deleted",
-		Advice:    "each old machine is replaced when you delete it; delete one at a time, while the others are available and after saving its local data; in the management cluster: kubectl delete machine -n " + namespace + " NAME",
+		Advice: "each old machine is replaced when you delete it; delete one at a time, while the others are available and after saving its local data; in the management cluster: " +
+			shell.Command("kubectl delete machine -n %s NAME", namespace) + model.ContextFlag(pool),
 	}
 }

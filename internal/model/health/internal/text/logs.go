@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // logsOfStep ends a piece of advice with the command that shows the logs of the responsible controller,
@@ -21,8 +22,8 @@ func logsOfStep(t *tree.Tree, unmet steps.Unmet) string {
 		return logsOf(t, responsibleReference(t, unmet))
 	}
 
-	return "; that controller is not part of Cluster API, so look for its name among the field managers of the status: kubectl get " +
-		strings.ToLower(o.Kind) + "." + o.Group() + " " + o.Name + " -n " + o.Namespace + " -o yaml --show-managed-fields"
+	return "; that controller is not part of Cluster API, so look for its name among the field managers of the status: " +
+		shell.Command("kubectl get %s.%s %s -n %s -o yaml --show-managed-fields", strings.ToLower(o.Kind), o.Group(), o.Name, o.Namespace) + model.ContextFlag(t.Pool.Object)
 }
 
 // responsibleReference names the object whose controller knows most about a step. The input may lack it.
@@ -53,13 +54,14 @@ func responsibleReference(t *tree.Tree, unmet steps.Unmet) model.Reference {
 // logsOf continues a sentence with the command that shows the logs of an object's controller
 // or, if that is not known, with one that finds it.
 func logsOf(t *tree.Tree, o model.Reference) string {
+	contextFlag := model.ContextFlag(t.Pool.Object)
 	if controller := t.ControllerOf(o); controller.Name != "" {
-		return ": kubectl logs -n " + controller.Namespace + " deployment/" + controller.Name
+		return ": " + shell.Command("kubectl logs -n %s deployment/%s", controller.Namespace, controller.Name) + contextFlag
 	}
 
 	find := "kubectl get deployments -A"
 	if strings.HasSuffix(o.Group, ".cluster.x-k8s.io") {
 		find += " -l cluster.x-k8s.io/provider"
 	}
-	return ": kubectl logs -n NAMESPACE deployment/NAME, with the names from " + find
+	return ": " + shell.Command("kubectl logs -n NAMESPACE deployment/NAME") + contextFlag + ", with the names from " + find + contextFlag
 }

@@ -62,6 +62,7 @@ var missingInSpecialCase = map[steps.SpecialCase]string{
 	steps.NodeLacksProviderID:          "the Node of " + machinePlaceholder + " has joined without a provider ID",
 	steps.NodeHasOtherProviderID:       "the Node of " + machinePlaceholder + " has joined with another provider ID",
 	steps.UnhealthyControlPlaneMember:  "a control plane component on " + machinePlaceholder + " is not healthy",
+	steps.InPlaceReboot:                machinePlaceholder + " is probably rebooting for its update in place",
 	steps.OverdueDeletion:              machinePlaceholder + " is still being deleted",
 }
 
@@ -73,6 +74,10 @@ func whatIsMissing(t *tree.Tree, unmet steps.Unmet) string {
 		sentence = "the health of the Nodes is unknown"
 	case missingInSpecialCase[unmet.SpecialCase] != "":
 		sentence = missingInSpecialCase[unmet.SpecialCase]
+	case unmet.SpecialCase == steps.InPlaceFailure && t.InPlaceUpdate.FailedNode != "":
+		sentence = "the in-place update of Node " + t.InPlaceUpdate.FailedNode + " has failed"
+	case unmet.IsNewMachine():
+		sentence = machinePlaceholder + " is new, and has no status yet"
 	case unmet.RootCause().Reason == "CountersDisagree":
 		sentence = "the machines are ready, but " + subjectPlaceholder + " does not count them"
 	case unmet.IsTerminalFailure:

@@ -111,6 +111,8 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return "the upgrade of its control plane"
 	case HasSpecialCase(analysis, steps.WrongKubelet):
 		return "its kubelets to run the pool's version"
+	case tree.KnownGreater(c.Total, c.UpToDate) && analysis.Tree.Strategy == tree.InPlace:
+		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be updated in place"
 	case tree.KnownGreater(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
 	case tree.KnownGreater(c.Desired, c.Total):

@@ -3,19 +3,26 @@ package text
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Notes name the status fields that cannot be read, failures that the health does not reflect, and times
 // that the input lacks.
-func Notes(analysis cause.Analysis, health cause.Health) []string {
+func Notes(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
+	health := diagnosis.Health
 	notes := analysis.Tree.UnreadableFields()
 	if failure := instanceFailureNote(analysis.Tree); failure != "" {
 		notes = append(notes, failure)
+	}
+	if missing := missingChildNote(analysis.Tree, diagnosis); missing != "" {
+		notes = append(notes, missing)
 	}
 	if conflict := replicasConflict(analysis.Tree); conflict != "" && !isScaling(analysis, health) {
 		notes = append(notes, conflict)
@@ -26,6 +33,23 @@ func Notes(analysis cause.Analysis, health cause.Health) []string {
 		notes = append(notes, "the input does not show when this work began, so explain cannot tell whether the work has stalled: add --show-managed-fields to kubectl get")
 	}
 	return notes
+}
+
+// missingChildNote names an object behind the instance of a failing Machine that the input lacks, or returns "".
+func missingChildNote(t *tree.Tree, diagnosis cause.Diagnosis) string {
+	blamed := diagnosis.Blamed
+	if blamed == nil || blamed.Step != steps.CreateInstance && blamed.Step != steps.DeleteInstance {
+		return ""
+	}
+
+	for _, o := range blamed.Object.Infrastructure.Subtree() {
+		if len(o.MissingChildren) > 0 {
+			ref := o.MissingChildren[0]
+			return "the input lacks " + ref.Kind + " " + ref.Name + ", whose status may say more: " +
+				shell.Command("kubectl get %s.%s %s -n %s -o yaml", strings.ToLower(ref.Kind), ref.Group, ref.Name, ref.Namespace) + model.ContextFlag(t.Pool.Object)
+		}
+	}
+	return ""
 }
 
 // instanceFailureNote quotes an infrastructure machine that fails although its Machine looks provisioned,

@@ -13,25 +13,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
+// placeholderMark begins each placeholder. Package shell escapes it, so a name such as "{logs}" cannot be taken
+// for a placeholder, whose text would end the quotes around that name.
+const placeholderMark = "\x00"
+
 // Placeholders in advice, which expandPlaceholders fills in, so that advice says exactly where to look.
 const (
 	// logsPlaceholder is the command that shows the logs of the responsible controller.
-	logsPlaceholder = "{logs}"
+	logsPlaceholder = placeholderMark + "{logs}"
 	// coreLogsPlaceholder is the same for Cluster API itself.
-	coreLogsPlaceholder = "{core logs}"
-	clusterPlaceholder  = "{cluster}"
+	coreLogsPlaceholder = placeholderMark + "{core logs}"
+	clusterPlaceholder  = placeholderMark + "{cluster}"
 	// subjectPlaceholder is "the pool" or, in the report of a cluster without pools, that cluster.
-	subjectPlaceholder = "{subject}"
+	subjectPlaceholder = placeholderMark + "{subject}"
 	// hostPlaceholder names the instance of the Machine.
-	hostPlaceholder = "{host}"
+	hostPlaceholder = placeholderMark + "{host}"
 	// nodePlaceholder narrows a list of pods to the Node of the Machine.
-	nodePlaceholder = "{node}"
+	nodePlaceholder = placeholderMark + "{node}"
 	// timeoutHint says whether and how to limit a step of a deletion.
-	timeoutHint = "{timeout}"
+	timeoutHint = placeholderMark + "{timeout}"
 	// deletionCaution names the Machine, and what to make sure of before deleting it.
-	deletionCaution = "{deletion caution}"
+	deletionCaution = placeholderMark + "{deletion caution}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
-	raiseStartupPlaceholder = "{raise startup}"
+	raiseStartupPlaceholder = placeholderMark + "{raise startup}"
 )
 
 // expandPlaceholders fills in the placeholders of a step's advice. Each value is computed only if

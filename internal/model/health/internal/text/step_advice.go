@@ -1,10 +1,12 @@
 package text
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // StepAdvice returns the advice for an unfinished step of a rollout. The most specific source wins:
@@ -32,7 +34,8 @@ func AdviceTemplate(t *tree.Tree, unmet steps.Unmet) string {
 	case lacksNetwork(unmet):
 		return repairNetwork(t)
 	case lacksAgent(unmet):
-		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: kubectl get agents -A --show-labels"
+		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: " +
+			shell.Command("kubectl get agents -A --show-labels") + model.ContextFlag(t.Pool.Object)
 	case instanceIsLost(t, unmet):
 		return replaceLostInstance(t, unmet.Object)
 	case unmet.IsTerminalFailure && unmet.Object.IsMachine(), neverRetried(t, unmet):
@@ -71,17 +74,18 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 			"in the namespace of the hosted control plane; to list the requests, run in the hosted cluster: kubectl get csr"
 	case unmet.SpecialCase == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
-			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"
+			"in the hosted cluster: " + shell.Command("kubectl get pods -n %s-upgrade -o wide", t.Pool.Name)
 	case unmet.SpecialCase == steps.AwaitsHostedCluster:
 		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + ", which must provide what the NodePool waits for"
 	case unmet.SpecialCase == steps.AwaitsControlPlaneUpgrade:
 		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + " to see why its upgrade does not finish; the NodePool then continues by itself"
 	case unmet.SpecialCase == steps.ControlPlaneNotInInput:
 		return "the pool waits for its control plane, which the input lacks; add the control plane, its Machines and the Cluster to the input, or read the cluster: " +
-			"kubectl rollout-pin explain cluster/" + t.Pool.Find("spec", "clusterName").Text() + " -n " + t.Pool.Namespace
+			shell.Command("kubectl rollout-pin explain cluster/%s -n %s", t.Pool.Find("spec", "clusterName").Text(), t.Pool.Namespace) + model.ContextFlag(t.Pool.Object)
 	case unmet.SpecialCase == steps.HealthyPoolWithOldFailure:
 		return "the pool's machines are available and " + kindAndName(t.Infrastructure.Object) + " reports no failure, but Cluster API never clears an old failure; " +
-			"remove failureReason and failureMessage: kubectl edit machinepools.cluster.x-k8s.io " + t.Pool.Name + " -n " + t.Pool.Namespace + " --subresource=status"
+			"remove failureReason and failureMessage: " +
+			shell.Command("kubectl edit machinepools.cluster.x-k8s.io %s -n %s --subresource=status", t.Pool.Name, t.Pool.Namespace) + model.ContextFlag(t.Pool.Object)
 	case unmet.SpecialCase == steps.ClusterPausedInDeletion:
 		return "set spec.paused of Cluster " + unmet.Object.Name + " to false; the deletion then continues"
 	}

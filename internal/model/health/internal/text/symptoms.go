@@ -40,6 +40,9 @@ var KnownErrors = sync.OnceValue(func() []KnownError {
 	if err := yaml.UnmarshalStrict(symptomsFile, &all); err != nil {
 		panic("symptoms.yaml: " + err.Error())
 	}
+	for i := range all {
+		all[i].Fix = strings.ReplaceAll(all[i].Fix, "{cluster}", clusterPlaceholder)
+	}
 	return embedded.MustHaveEntries("symptoms.yaml", all)
 })
 
@@ -76,6 +79,8 @@ func knownErrorOf(diagnosis cause.Diagnosis) KnownError {
 	switch diagnosis.Blamed.SpecialCase {
 	case steps.HealthyMachineWithOldFailure, steps.HealthyPoolWithOldFailure:
 		return KnownError{} // the error is no longer current
+	case steps.InPlaceReboot:
+		return KnownError{} // A kubelet that has stopped reporting is part of the plan.
 	default:
 	}
 

@@ -141,7 +141,7 @@ func (b builder) addWithChildren(source *model.Object) *Object {
 	var children []*Object
 	for _, link := range provider.Links() {
 		if link.From == o.Kind {
-			children = append(children, b.follow(o, linkReference(o, link)))
+			children = append(children, b.followLink(o, link))
 		}
 	}
 	for _, owned := range b.in.Relations.owned[keyOf(source)] {
@@ -151,6 +151,24 @@ func (b builder) addWithChildren(source *model.Object) *Object {
 	o.Children = DistinctNonNil(children...)
 	b.addAddressPool(o)
 	return o
+}
+
+// followLink adds the object behind a provider's object. If the input lacks one that a field names, its
+// Events are still of use: kubectl get cluster-api,events saves those of a HetznerBareMetalHost, but not the host.
+func (b builder) followLink(from *Object, link provider.Link) *Object {
+	ref := linkReference(from, link)
+	child := b.follow(from, ref)
+	if child != nil || len(link.Ref) == 0 || ref.Name == "" {
+		return child
+	}
+
+	from.MissingChildren = append(from.MissingChildren, ref)
+	for _, source := range b.in.Relations.events[objectKey{ref.Kind, ref.Namespace, ref.Name}] {
+		event := readEvent(source)
+		event.Message = ref.Kind + " " + ref.Name + ": " + event.Message
+		from.Warnings = append(from.Warnings, event)
+	}
+	return nil
 }
 
 // addAddressPool links an unfulfilled IPAddressClaim to its pool. The pool is not a child, because it

@@ -38,6 +38,8 @@ type Object struct {
 	Children []*Object
 	// AddressPool is the pool that an IPAddressClaim still waits for.
 	AddressPool *Object
+	// MissingChildren are the objects that it names, such as its physical host, but that the input lacks.
+	MissingChildren []model.Reference
 
 	conditions conditions.List
 	abnormal   conditions.List

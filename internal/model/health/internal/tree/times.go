@@ -1,6 +1,7 @@
 package tree
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -99,4 +100,18 @@ func (t *Tree) MachineJoinedSince(since time.Time) bool {
 		}
 	}
 	return false
+}
+
+// defaultStartupTimeout is the node startup timeout of a MachineHealthCheck that sets none.
+const defaultStartupTimeout = 10 * time.Minute
+
+// StartupTimeout returns the health check that gives a Machine the least time to get its Node, or nil.
+func (t *Tree) StartupTimeout(m *Object) (check *Object, timeout time.Duration) {
+	for _, candidate := range t.HealthChecksOf(m) {
+		limit := cmp.Or(Timeout(candidate.Find("spec"), "checks", "nodeStartupTimeout"), defaultStartupTimeout)
+		if check == nil || limit < timeout {
+			check, timeout = candidate, limit
+		}
+	}
+	return check, timeout
 }

@@ -52,6 +52,27 @@ type Facts struct {
 	// ConditionsWithRules lists condition types of the pool that a rule for its kind reports, such as
 	// a NodePool's ValidReleaseImage. The general handling of conditions skips them.
 	ConditionsWithRules []string
+
+	// InPlaceUpdate is zero except for a NodePool that updates its nodes in place.
+	InPlaceUpdate InPlaceUpdate
+}
+
+// InPlaceUpdate is what the management cluster shows of the nodes of a NodePool that are updated in place. The
+// spec of such a Machine keeps the version with which it was created.
+type InPlaceUpdate struct {
+	// FailedNode is the Node at which the upgrader has stopped, or "".
+	FailedNode string
+	Machines   map[*model.Object]InPlaceMachine
+}
+
+// InPlaceMachine is how far one Machine is.
+type InPlaceMachine struct {
+	// UpToDate is nil if that is unknown.
+	UpToDate *bool
+	// Version is its OpenShift release, or else the version of its kubelet, or "".
+	Version string
+	// Rebooting is true if its Node is down, and the update explains that.
+	Rebooting bool
 }
 
 // Counts are numbers of machines, nil when not known.
