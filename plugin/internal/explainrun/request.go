@@ -9,8 +9,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -94,7 +94,7 @@ func (req *Request) inputFlags() string {
 		if value == nil || *value == "" {
 			return ""
 		}
-		return " " + name + " " + workdir.ShellQuote(*value)
+		return " " + name + " " + shell.Quote(*value)
 	}
 
 	var flags string

@@ -18,9 +18,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 func withHealth(name string, h health.Health, available int) poolStatus {
@@ -194,7 +194,7 @@ func TestTheCommandOfAFailureStaysWhole(t *testing.T) {
 	for _, columns := range []int{40, 80, 120} {
 		window := terminal.Open(t, columns, 24)
 		p := newPrinter(genericiooptions.IOStreams{Out: window.Device, ErrOut: window.Device}, false)
-		p.clusterFlags = workdir.ShellSuffix(live.NewConnection(&genericclioptions.ConfigFlags{KubeConfig: new("/home/ann/Ann's  files, old/config"), Context: new("admin@management")}, nil).Args())
+		p.clusterFlags = shell.Suffix(live.NewConnection(&genericclioptions.ConfigFlags{KubeConfig: new("/home/ann/Ann's  files, old/config"), Context: new("admin@management")}, nil).Args())
 		require.Error(t, p.printFailures([]poolStatus{withHealth("workers", health.Stuck, 1)}))
 
 		const command = `kubectl rollout-pin explain nodepool/workers -n clusters --kubeconfig '/home/ann/Ann'\''s  files, old/config' --context admin@management`

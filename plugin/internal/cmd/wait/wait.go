@@ -9,13 +9,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // Options are the flags of `wait`.
@@ -135,7 +135,7 @@ func (o *Options) Run(ctx context.Context) error {
 	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
 	defer out.screen.CloseWith(ctx)()
-	out.clusterFlags = workdir.ShellSuffix(live.NewConnection(o.Config, o.ErrOut).Args())
+	out.clusterFlags = shell.Suffix(live.NewConnection(o.Config, o.ErrOut).Args())
 	var clusters []model.Reference
 	if o.change.hasChange() {
 		// Only a change since --base-ref may turn out to need no cluster.
