@@ -15,7 +15,7 @@ import (
 // appliedTwiceFindings warns if the change gives a cluster or pool a further Kustomization, HelmRelease or
 // Application. Each pair of those gets one warning, which names the cluster if there is one.
 func appliedTwiceFindings(mgmt management.Cluster, pools []verdict.Pool) []model.Finding {
-	if !mgmt.Change.ComparesRevisions() { // A cluster does not show who else applies an object.
+	if mgmt.Change.Live || mgmt.Change.BaseIsPlain() { // A cluster does not show who else applies an object.
 		return nil
 	}
 	clusters := lists.Map(pools, func(p verdict.Pool) model.Reference { return verdict.ClusterOf(p.Rollout) })
