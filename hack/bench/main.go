@@ -72,5 +72,9 @@ func run(s suite, runs int, only, out string) (err error) {
 	if out == "" || only != "" {
 		return nil
 	}
-	return writeFile(out, fmt.Sprintf(page, pageTable(rows), s.clusters, s.pools, runs, hardware()))
+	release, err := releaseOf(s.binary)
+	if err != nil {
+		return err
+	}
+	return writeFile(out, fmt.Sprintf(page, pageTable(rows), s.clusters, s.pools, release, runs, hardware()))
 }

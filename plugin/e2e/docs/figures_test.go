@@ -53,10 +53,18 @@ func (p accuracyPage) harmlessBlocked() int {
 	return p.unrelated.otherwiseBlocked + p.related.otherwiseBlocked
 }
 
+// releaseIn returns the release that the figures of a page describe.
+func releaseIn(t *testing.T, page string) string {
+	t.Helper()
+	match := regexp.MustCompile(`(?:the gate of|Each figure describes) (v\d+\.\d+\.\d+)`).FindStringSubmatch(page)
+	require.NotNil(t, match, "the page names no release")
+	return match[1]
+}
+
 func TestFiguresOfAccuracyFollowFromItsTable(t *testing.T) {
 	page := readAccuracyPage(t)
 
-	assertSaysf(t, page.text, "We ran the gate on %d commits", page.harmful()+page.harmless())
+	assertSaysf(t, page.text, "We ran the gate of %s on %d commits", releaseIn(t, page.text), page.harmful()+page.harmless())
 	assertSaysf(t, page.text, "The gate blocked all %d.", page.harmful())
 	assertSaysf(t, page.text, "Of those, %d got the expected verdict.", page.rolling.right+page.refused.right)
 	assertSaysf(t, page.text, "the %d harmless commits", page.harmless())
@@ -80,7 +88,7 @@ func TestFiguresOfReadmeMatchAccuracy(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	page := readAccuracyPage(t)
 
-	assertSaysf(t, readme, "We ran the gate on %d commits", page.harmful()+page.harmless())
+	assertSaysf(t, readme, "We ran the gate of %s on %d commits", releaseIn(t, page.text), page.harmful()+page.harmless())
 	assertSaysf(t, readme, "all %d commits that replace machines, and all %d that would be refused", page.rolling.all, page.refused.all)
 	assertSaysf(t, readme, "%s of the %d harmless commits after set-up", boldPercent(page.harmlessBlocked(), page.harmless()), page.harmless())
 	assertSaysf(t, readme, "%s without set-up", tableCells(t, page.text, "Without any set-up")[2])
