@@ -32,6 +32,8 @@ const (
 	RemedyConsequence
 	// RemedyFollowNotes is to follow the advice that the report gives about an unknown verdict.
 	RemedyFollowNotes
+	// RemedyRevert is to undo a change that certainly replaces or deletes machines.
+	RemedyRevert
 )
 
 // Advice that rules, renderers and reports share.

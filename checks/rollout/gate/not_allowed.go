@@ -31,7 +31,7 @@ var notAllowed = Rule{Meta: model.Meta{
 		detail += causeSentence(r)
 
 		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
-		f := in.refusalFinding(r, text, model.Remedy{Kind: model.RemedyKind(99), Text: "revert the change"})
+		f := in.refusalFinding(r, text, model.Remedy{Kind: model.RemedyRevert, Text: "revert the change"})
 		if advice := renameAdvice(r, created); advice != "" && in.Approval(r).Opens.IsZero() {
 			f.Fix = model.PrependRemedy(f.Fix, advice)
 		}

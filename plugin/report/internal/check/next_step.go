@@ -57,7 +57,7 @@ func (d *Check) approvalOffer() string {
 	revert, isUnknown := "", false
 	for _, f := range lists.Filter(d.Findings(), d.isResolvedByApproval) {
 		switch {
-		case hasRemedy(f, model.RemedyKind(99)), v.unprunedObjects.has(f.Object):
+		case hasRemedy(f, model.RemedyRevert), v.unprunedObjects.has(f.Object):
 			revert = "If you do not intend this, revert the change. "
 		case hasRemedy(f, model.RemedyKeepPool):
 			mayDelete = true

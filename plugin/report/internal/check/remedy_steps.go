@@ -46,7 +46,7 @@ func leadingRemedy(f *model.Finding) (_ model.Remedy, found bool) {
 }
 
 func isPartOfOffer(r model.Remedy) bool {
-	return r.Kind == model.RemedyApprove || r.Kind == model.RemedyKind(99) || r.Text == model.ReviewAdvice
+	return r.Kind == model.RemedyApprove || r.Kind == model.RemedyRevert || r.Text == model.ReviewAdvice
 }
 
 // otherRemedies returns those that are no step of their own.
@@ -76,6 +76,12 @@ func (d *Check) remedySteps(style display.Style) []string {
 		isNeedless := v.unknown.refusedReads.hasRemedy(remedy.Text) || remedy.Kind == model.RemedyKeepPool && v.unprunedObjects.has(f.Object)
 		return advice{remedy, f}, found && !isNeedless
 	})
+
+	// The advice about the limit may begin with the remedy of another finding, such as how to rename a pool.
+	if i := slices.IndexFunc(all, func(a advice) bool { return a.finding.Rule == ruleid.TooMany }); i >= 0 {
+		limit := all[i].Text
+		all = slices.DeleteFunc(all, func(a advice) bool { return strings.HasPrefix(limit, a.Text+";") })
+	}
 
 	// Each series is shortened by itself, so that many missing charts cannot hide how to keep a cluster.
 	type series struct {

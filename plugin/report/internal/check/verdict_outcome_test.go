@@ -20,7 +20,7 @@ import (
 func TestOutcome(t *testing.T) {
 	web := reporttest.Object("MachineDeployment", "prod", "web")
 	approve := model.Remedy{Kind: model.RemedyApprove, Text: "approve"}
-	notAllowed := model.Finding{Rule: "rollout/not-allowed", Severity: model.Error, Object: web, Fix: model.NewFix(model.Remedy{Kind: model.RemedyKind(99), Text: "revert"}, approve)}
+	notAllowed := model.Finding{Rule: "rollout/not-allowed", Severity: model.Error, Object: web, Fix: model.NewFix(model.Remedy{Kind: model.RemedyRevert, Text: "revert"}, approve)}
 	notKnown := model.Finding{Rule: "rollout/not-known", Severity: model.Error, Object: web, Fix: model.NewFix(model.FollowNotes(), approve)}
 	tooEarly := model.Finding{Rule: "rollout/not-allowed", Severity: model.Error, Object: web, Fix: &model.Fix{Description: "wait for the window"}}
 	tooMany := model.Finding{Rule: "rollout/too-many", Severity: model.Error}
