@@ -48,8 +48,8 @@ var replicasReset = Rule{Meta: model.Meta{
 		}
 		f.Assumed = true // the class is unknown, so the message states a condition
 	}
-	if p.Machines != nil && *p.Machines > oldSize-newSize {
-		f.Message += fmt.Sprintf("; all %d are counted, because another edit may replace the rest", *p.Machines)
+	if p.Rolls != compare.No && newSize > 0 { // The verdict then counts the whole pool.
+		f.Message += fmt.Sprintf("; all %d are counted, because another edit may replace the rest", oldSize)
 	}
 	out.Report(f)
 })}
