@@ -26,6 +26,7 @@ const (
 	commandBudget      = 4000
 	collapsedBudget    = 3750 // for each of the four collapsed sections
 	longestMessage     = 900
+	longestStep        = 1900 // so that three fit
 )
 
 // writeCheck writes the report of `check` as the body of a pull request comment. It has the order of the text
@@ -86,7 +87,7 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	}
 	var advice, commands []string
 	for _, step := range steps {
-		text := "\n" + escapeAndClip(step.Text) + "\n"
+		text := "\n" + escapeMarkdown(shortenStep(step.Text)) + "\n"
 		if len(step.Edits) > 0 { // Some renderers begin a list only after a blank line.
 			text += "\n"
 		}
@@ -106,6 +107,15 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	if guide != "" {
 		m.printf("\nHelp: [My pull request is blocked](%s)\n", guide)
 	}
+}
+
+// shortenStep masks and shortens a step. It keeps the end, because what to do often follows a long list of objects.
+func shortenStep(text string) string {
+	text = mask.Text(text)
+	if short := display.WithoutMiddle(text, longestStep); short != text {
+		return short + " This step is shortened; `-o json` has all of it."
+	}
+	return text
 }
 
 // findingTables has the findings of each of the three tables.
