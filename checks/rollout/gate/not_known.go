@@ -3,6 +3,7 @@ package gate
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -32,8 +33,13 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 	report := out.Report
 	if mayExceed && in.certainCount().machines <= *in.MaxMachines && in.exceedsLimitOnceApproved() {
 		// An approval would only turn these findings into rollout/too-many.
-		remedy := in.limitRemedy()
+		advice := in.limitAdvice() + "; an approval does not override the limit"
 		report = func(f model.Finding) {
+			remedy := model.Remedy{Text: advice}
+			// A report may show this remedy apart from the one that keeps the pool, so it states its condition.
+			if slices.ContainsFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyKeepPool }) {
+				remedy.Text = "only if the machines may be deleted, " + advice
+			}
 			f.Fix = model.SubstituteRemedy(f.Fix, model.RemedyApprove, remedy)
 			out.Report(f)
 		}
@@ -60,11 +66,6 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 			report(f)
 		}
 	}
-}
-
-// limitRemedy says how to bring the worst case of a change within --max-machines.
-func (in *Input) limitRemedy() model.Remedy {
-	return model.Remedy{Text: in.limitAdvice() + "; an approval does not override the limit"}
 }
 
 // reportUnrenderedChanges reports each changed HelmRelease, Kustomization or the like that could not be

@@ -134,7 +134,7 @@ func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 		}
 
 		verb := "rolls"
-		if in.gatesScaleDown() {
+		if in.gatesScaleDown() || slices.ContainsFunc(slices.Collect(in.countedRollouts), isCertainlyDeleted) {
 			verb = "replaces or deletes"
 		}
 		if slices.ContainsFunc(in.Rollouts, func(pool rollout.Rollout) bool { return pool.Unpruned }) {

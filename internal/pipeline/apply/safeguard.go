@@ -13,6 +13,7 @@ import (
 // KeepAdvice says how to make a change without deleting these objects.
 func KeepAdvice(exposed ...*Outcome) string {
 	var steps []string
+	var annotated []*Outcome
 	for _, same := range lists.GroupBy(lists.Map(exposed, objectToProtect), safeguardOf) {
 		switch s := safeguardOf(same[0]); {
 		case s.edit != "":
@@ -20,12 +21,19 @@ func KeepAdvice(exposed ...*Outcome) string {
 		case s.annotation != "":
 			names := lists.SortedUnique(lists.Map(same, func(o *Outcome) string { return o.Kind + " " + o.Name }))
 			steps = append(steps, "protect "+strings.Join(names, ", ")+" from pruning with the annotation `"+s.annotation+"`")
+			annotated = append(annotated, same...)
 		}
 	}
 	if len(steps) == 0 {
 		return "to keep the machines, revert the change"
 	}
-	return "to keep the machines, use two commits (first " + strings.Join(steps, ", and ") + "; make this change once that has synced)"
+	advice := "first " + strings.Join(steps, ", and ") + "; make this change once that has synced"
+	// A forgotten annotation would also keep a pool that is removed later. An object that leaves git needs it for good.
+	leavesGit := func(o *Outcome) bool { return len(o.RenderedInHead) == 0 }
+	if len(annotated) > 0 && !slices.ContainsFunc(annotated, leavesGit) {
+		advice += "; when the change has synced too, remove the protection"
+	}
+	return "to keep the machines, use two commits (" + advice + ")"
 }
 
 // objectToProtect returns the HelmRelease of a pool, if that moves. With only the pool protected, the release could
