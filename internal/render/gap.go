@@ -72,19 +72,7 @@ type GapItem struct {
 	// MayUse is set for a whole chart or folder. It reports whether the pools in there may need a ConfigMap
 	// or Secret. Its first call renders the chart.
 	MayUse func(*Object) bool
-
-	// source is the part of the digest that all objects of the folder share.
-	source string
 }
-
-// ItemOfSource returns the item with the digest of its folder, and of the Applications that apply it.
-func ItemOfSource(item GapItem, source string) GapItem {
-	item.source = source
-	return item
-}
-
-// HaveSameSource reports whether the same Applications apply two objects from the same folder.
-func HaveSameSource(a, b GapItem) bool { return a.source == b.source }
 
 // Bounds say what a missing part may contain. The zero value allows anything.
 type Bounds struct {

@@ -30,11 +30,11 @@ func (p possibleSource) items(examined sourceBounds, spec string) []render.GapIt
 	// Argo CD applies the last definition of an object, so the order of namesakes counts.
 	namesakes := map[kinds.Link]int{}
 	for _, o := range p.job.Render().Objects {
-		if mayMatterToPools(o) {
+		if objectMayMakeMachines(o) || mayBeUsedByPool(o) {
 			namesakes[o.Link()]++
 			digest := manifest.Hash(source, strconv.Itoa(namesakes[o.Link()]), comparedText(o))
 			isSafeToAdd := manifest.IsNamespace(o.GroupKind()) && len(syncAnnotations(o)) == 0
-			items = append(items, render.ItemOfSource(render.GapItem{Digest: digest, Folder: p.folder, Object: o, IsSafeToAdd: isSafeToAdd}, source))
+			items = append(items, render.GapItem{Digest: digest, Folder: p.folder, Object: o, IsSafeToAdd: isSafeToAdd})
 		}
 	}
 	return items

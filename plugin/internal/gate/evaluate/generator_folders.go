@@ -19,7 +19,7 @@ import (
 //	sites/hub/alerts.yaml   another ConfigMap                an edit passes
 
 // changesOnlyUnusedObjects reports whether the ApplicationSet of a gap changes nothing but ConfigMaps and
-// Secrets that no pool needs, harmless Applications (generator_children.go), and Namespaces (gap_risks.go).
+// Secrets that no pool needs, and Namespaces, which gap_risks.go judges.
 //
 // It judges the whole set, because the first gap that fails decides the digest of the set's approval. If only
 // some gaps passed, stored approvals would stop matching.
@@ -49,31 +49,20 @@ func (f *gapFinder) itemsShowWholeChange(base, head *target.Unit) bool {
 }
 
 func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
-	before := folderRevision{appSet: base, items: gapItems(base), units: f.change.Units.Base}
-	after := folderRevision{appSet: head, items: gapItems(head), units: f.change.Units.Head}
-	removed := itemsOnlyIn(before.items, after.items)
-	added := slices.DeleteFunc(itemsOnlyIn(after.items, before.items), func(item render.GapItem) bool { return item.IsSafeToAdd })
-	changed := slices.Concat(removed, added)
-	if slices.ContainsFunc(changed, func(item render.GapItem) bool {
-		return !isOrdinaryConfiguration(item.Object) && !definesApplications(item)
-	}) {
+	before, after := gapItems(base), gapItems(head)
+	added := slices.DeleteFunc(itemsOnlyIn(after, before), func(item render.GapItem) bool { return item.IsSafeToAdd })
+	changed := append(itemsOnlyIn(before, after), added...)
+	if slices.ContainsFunc(changed, func(item render.GapItem) bool { return !isOrdinaryConfiguration(item) }) {
 		return false
 	}
-
 	users := f.findObjectUsers()
-	areUnused := func(items []render.GapItem, own, other folderRevision) bool {
-		return !slices.ContainsFunc(items, func(item render.GapItem) bool {
-			if definesApplications(item) {
-				return !f.applicationsAreHarmless(item, own, other, users)
-			}
-			return f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || !manifest.IsNamespace(item.Object.GroupKind()) && users.mayNeed(item.Object)
-		})
-	}
-	if !areUnused(removed, before, after) || !areUnused(added, after, before) {
-		return false
+	for _, item := range changed {
+		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || !manifest.IsNamespace(item.Object.GroupKind()) && users.mayNeed(item.Object) {
+			return false
+		}
 	}
 	folders := lists.Distinct(lists.Map(changed, func(item render.GapItem) string { return item.Folder }))
-	return !slices.ContainsFunc(after.items, func(item render.GapItem) bool {
+	return !slices.ContainsFunc(after, func(item render.GapItem) bool {
 		return slices.Contains(folders, item.Folder) && f.definesUnexaminedUnit(item)
 	})
 }
@@ -110,10 +99,9 @@ func itemsOnlyIn(items, others []render.GapItem) []render.GapItem {
 	return lists.Filter(items, func(item render.GapItem) bool { return !isInOthers[item.Digest] })
 }
 
-// isOrdinaryConfiguration reports whether an object can affect machines only if something refers to it.
-// It is false for nil, which stands for a whole chart or folder.
-func isOrdinaryConfiguration(o *render.Object) bool {
-	switch {
+// isOrdinaryConfiguration reports whether an item can affect machines only if something refers to it.
+func isOrdinaryConfiguration(item render.GapItem) bool {
+	switch o := item.Object; {
 	case o == nil, kinds.MachineRelated(o.Object), kinds.IsNodeConfig(o.Object), render.IsClusterSecret(o.Object):
 		return false
 	default:
