@@ -1,12 +1,14 @@
 package render
 
 import (
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -204,4 +206,13 @@ func (u *Unit) IsWithin(other *Unit) bool {
 		}
 	}
 	return false
+}
+
+// ReadsFolderOf reports whether u reads a file in or below the folder of a discovered chart or kustomization.
+func ReadsFolderOf(u, discovered *Unit) bool {
+	if u.node == nil || discovered.node == nil {
+		return false
+	}
+	dir := path.Dir(discovered.node.candidate.File)
+	return slices.ContainsFunc(u.node.inputFiles, func(name string) bool { return revision.Within(name, dir) })
 }

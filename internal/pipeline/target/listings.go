@@ -5,13 +5,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A listing is a kustomization that nothing applies, and that only repeats what Flux or Argo CD delivers:
+// A listing is a kustomization that nothing applies, and that only repeats what Flux or Argo CD delivers from its subfolders:
 //
 //	sites/north/kustomization.yaml   is applied by the Flux Kustomization north
 //	sites/south/kustomization.yaml   is applied by the Flux Kustomization south
@@ -109,8 +110,12 @@ func (d deliveries) cover(u *Unit) bool {
 		return false
 	}
 	files := filesOf(u)
+	// A folder elsewhere, such as clusters/standby, may apply the same pools to a second management cluster.
+	isFromSubfolder := func(other DeliveredObject) bool {
+		return render.ReadsFolderOf(other.Unit.Unit, u.Unit) && files.includeFolderOf(other.Unit)
+	}
 	for o := range objectsOf([]*Unit{u}) {
-		if !slices.ContainsFunc(d.equalTo(o), func(other DeliveredObject) bool { return files.includeFolderOf(other.Unit) }) {
+		if !slices.ContainsFunc(d.equalTo(o), isFromSubfolder) {
 			return false
 		}
 	}

@@ -48,6 +48,10 @@ func TestAKustomizationThatOnlyListsDeliveredFoldersIsLeftOut(t *testing.T) {
 			base:   edits{"flux/sync.yaml": fluxUnit("north", "./sites/north", "") + "---\n" + fluxUnit("south", "./sites/south", patchedVersion)},
 			change: northIsRaised, code: 1, verdict: countedTwice,
 		},
+		"a folder elsewhere drops a site": {
+			base:   edits{"standby/kustomization.yaml": listing("../sites/north", "../sites/south")},
+			change: edits{"standby/kustomization.yaml": listing("../sites/south")}, code: 1, verdict: "may delete 3 machines in 1 pool",
+		},
 		"an overlay only shares a base with the delivered folder": {
 			base: edits{
 				"flux/sync.yaml":           fluxUnit("prod", "./prod", ""),
