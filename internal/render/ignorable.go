@@ -104,8 +104,9 @@ func (g *Graph) folderMayAffectMachines(dir string) bool {
 }
 
 var (
-	// includesUnknownPath matches a list item that is remote or computed, as "- ../{{ .site }}" and "- {{ .base }}" are.
-	includesUnknownPath = regexp.MustCompile(`(?m)^\s*-\s+["']?(\w+://|git@|github\.com/|(\.\./[^\s{$]*)?(\{\{|\{%|\$\{))`)
+	// includesUnknownPath matches a list item that is remote or computed, as "- ../{{ .site }}" and "[{{ .base }}]" are,
+	// and the field with which a kustomization renders charts.
+	includesUnknownPath = regexp.MustCompile(`(?m)(^\s*-\s|[\[,])\s*["']?(\w+://|git(@|::)|github\.com[/:]|([^\s{$]*\.\./[^\s{$]*)?(\{\{|\{%|\$\{))|\bhelmChart\w+["']?\s*:`)
 	// parentFolder matches the entry "..", which NamedIn does not take for a folder.
 	parentFolder = regexp.MustCompile(`(?m)[\s"'\[,]\.\.([\s"'\],]|$)`)
 	// machineKindName also matches the target of a patch, which has no API version.

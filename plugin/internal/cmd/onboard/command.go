@@ -224,9 +224,9 @@ func likelyValuesFile(names []string) string {
 }
 
 func (o *setupOptions) writeIfAsked(ctx context.Context, out *Report) error {
-	if falseBlocks := out.falseBlocks(); falseBlocks > 0 {
+	if out.falseBlocks() > 0 {
 		o.setup.HasFalseBlocks = true
-		out.conclusion = append(out.conclusion, falseBlocksNote(falseBlocks, len(out.Commits)))
+		out.conclusion = append(out.conclusion, out.falseBlocksNote())
 	}
 	if !o.write {
 		out.conclusion = append(out.conclusion, "Nothing was written. Add --write to create the settings and the CI job.")

@@ -56,9 +56,13 @@ func (r *replayer) refusedHostsNote() string {
 }
 
 // falseBlocksNote comes before any advice to require the job.
-func falseBlocksNote(falseBlocks, replayed int) string {
-	return fmt.Sprintf("For %d of %s, the block may be a false alarm. A required job would stop each such change, "+
-		"so first reduce those blocks, and run init again.", falseBlocks, plural.Count(replayed, "commit"))
+func (r *Report) falseBlocksNote() string {
+	note := fmt.Sprintf("For %d of %s, the block may be a false alarm. A required job would stop each such change until you approve it.",
+		r.falseBlocks(), plural.Count(len(r.Commits), "commit"))
+	if slices.ContainsFunc(r.steps(), func(s step) bool { return s.commits > 0 }) {
+		note += " First reduce those blocks, and run init again."
+	}
+	return note
 }
 
 // jobNotes says what the CI job still needs, and how it differs from the trial on past commits.

@@ -132,5 +132,8 @@ func TestStepsAreOrderedByTheCommitsThatTheyUnblock(t *testing.T) {
 	assert.Regexp(t, `1\. \(may unblock 2 commits\) A download failed for HelmRelease private .* add a login .* 2\. \(may unblock 1 commit\) `+allowHost+`$`, text)
 	assert.Equal(t, 1, strings.Count(text, allowHost))
 	assert.Equal(t, 1, strings.Count(text, "its own remedy"))
-	assert.Equal(t, 3, r.falseBlocks())
+	assert.Regexp(t, `^For 3 of 5 commits, .* First reduce those blocks`, r.falseBlocksNote())
+
+	withoutSteps := &Report{Commits: []Commit{blockedBy(NotKnown, obstacle{file: "pool.yaml"})}}
+	assert.Regexp(t, `^For 1 of 1 commit, .* until you approve it\.$`, withoutSteps.falseBlocksNote())
 }
