@@ -1,6 +1,10 @@
 package nodepool
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+)
 
 // Evidence is what the objects and the user's assumptions (--assume) say about the inputs of the
 // operator's rollout decision. Each Fact is a value that may be unknown, with its source (Basis).
@@ -138,7 +142,7 @@ func (p *Pool) workloadFact(fieldName string, read func(*Workload) string) Fact 
 
 func (p *Pool) assumption(key Key) Fact {
 	if value, ok := p.Params.Assumed(p.Namespace, p.Name, key); ok {
-		return knownFact(value, "assumed with --assume "+string(key))
+		return knownFact(value, "assumed with "+shell.Command("--assume %s", string(key)))
 	}
 	return unknownFact(notRecorded)
 }

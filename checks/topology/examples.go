@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Arguments of most examples.
@@ -239,5 +240,5 @@ func coreProviderYAML(release string) string {
 // draftProfileExample pins a deferred pool under the draft implementation, with the update checks disabled.
 func draftProfileExample(to exampleCluster) model.Example {
 	e := updateExample(to.withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+wellknown.DeferUpgradeAnnotation), controlPlaneYAML("v1.32.0", "v1.32.0"), workerYAML("md-0", "v1.31.0"))
-	return withFlag(e, "--profile "+string(DraftImpl))
+	return withFlag(e, shell.Command("--profile %s", string(DraftImpl)))
 }

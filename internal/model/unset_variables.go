@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Placeholder is a variable such as ${NAME} in a manifest, which a tool such as Flux or clusterctl
@@ -123,7 +124,7 @@ func (o *Object) unsetVariablesNote() NotEvaluated {
 		}
 		if p.leavesFieldUnknown() {
 			fields = append(fields, fmt.Sprintf("%s of %s", p, p.Field))
-			setFlags = append(setFlags, "--set "+p.Name+"=VALUE")
+			setFlags = append(setFlags, shell.Command("--set %s=VALUE", p.Name))
 		}
 	}
 	return NotEvaluated{

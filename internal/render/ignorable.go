@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // A Backstage template keeps a kustomization with {% if %} in portal/skeleton. It does not build, and a template
@@ -52,13 +53,13 @@ func FindIgnorableFolder(u *Unit, gap Gap) (IgnorableFolder, bool) {
 	return IgnorableFolder{Path: g.Display(dir), Glob: path.Join(fromNamedFolder, "**")}, true
 }
 
-// plainPath matches a path that needs no escaping in a glob, or between single quotes.
+// plainPath matches a path that needs no escaping in a glob.
 var plainPath = regexp.MustCompile(`^[\w.][\w./@+-]*$`)
 
 // Advice puts the glob before the other remedies of a gap.
 func (f IgnorableFolder) Advice(gap Gap) Advice {
 	otherwise := strings.Replace(gap.Advice.Text(), orIgnoreIt, "", 1)
-	return FinalAdvice("if nothing installs this folder, leave it out with --ignore '" + f.Glob + "' or the setting ignorePaths; otherwise " + otherwise)
+	return FinalAdvice("if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) + " or the setting ignorePaths; otherwise " + otherwise)
 }
 
 // isUsedFromOutside reports whether a Flux or Argo CD object, a declared release or a unit of another folder reads

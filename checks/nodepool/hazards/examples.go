@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // The examples of the rules vary one settled pool: sampleCluster, samplePool,
@@ -150,7 +151,7 @@ func deployedPayloadEdits(hash, text string) []string {
 // managementExample returns an example of a pool that runs one payload and would get another.
 func managementExample(generation, fromHash, from, toHash, to string) model.Example {
 	next := secretItem("token-workers-"+toHash, "2026-09-20T10:20:00Z") + "  stringData: {config: " + to + "}\n"
-	args := "--operator-generation " + generation + " --assume hash=" + toHash
+	args := shell.Command("--operator-generation %s --assume hash=%s", generation, toHash)
 	return example(args, updatedCluster+sampleSettled+next, deployedPayloadEdits(fromHash, from)...)
 }
 

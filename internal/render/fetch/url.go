@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 var (
@@ -79,7 +81,7 @@ var plainURL = regexp.MustCompile(`^\w{1,15}([-.:/@]+\w{1,15})*/?$`)
 // SourceFlag returns the flag that gives a local copy of a URL, for advice. It names the URL if that is safe.
 func SourceFlag(rawURL string) string {
 	if shown := withoutCredentials(rawURL); plainURL.MatchString(shown) && !HasTokenInPath(shown) && NormalizeURL(shown) == NormalizeURL(rawURL) {
-		return "--source " + shown + "=PATH"
+		return shell.Command("--source %s=PATH", shown)
 	}
 	return "--source URL=PATH"
 }

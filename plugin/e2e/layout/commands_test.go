@@ -56,6 +56,8 @@ func TestUnquotedValuesAreFound(t *testing.T) {
 		`shell.Command("kubectl get md '%s'", name)`:                         true,
 		`shell.Command("kubectl get md %s -n %s", name)`:                     true,
 		`"leave it out with --ignore " + file`:                               true,
+		`"--workload " + cluster + "=context:NAME"`:                          true,
+		`fmt.Errorf("--workload %s: %w", value, err)`:                        false,
 		`shell.Command("kubectl get " + kind)`:                               true,
 		`"see " + shell.Command("kubectl get md %s -n %s", name, namespace)`: false,
 		`"kubectl get " + resource + shell.Suffix(flags)`:                    false,
@@ -96,7 +98,9 @@ var (
 	commandEnd = regexp.MustCompile("[`\n)]|[.,:;]( |$)| (?:after|and|before|does|for|if|in|of|on|or|that|the|to|with) ")
 	formatVerb = regexp.MustCompile(`%(?:\[\d\])?[sqv]`)
 	// advisedFlag matches a flag that the user is told to add to a command, with a verb in its value.
-	advisedFlag = regexp.MustCompile(`\b(?:add|give|mean|pass|use|with) --?[a-z][a-z-]*[ =][^ ]*` + formatVerb.String())
+	advisedFlag = regexp.MustCompile(`\b(?:add|as in|give|mean|pass|use|with) --?[a-z][a-z-]*[ =][^ ]*` + formatVerb.String())
+	// loneFlag matches a flag with a value that is built apart from the sentence that advises it.
+	loneFlag = regexp.MustCompile(`^ ?--[a-z][a-z-]* (?:[\w.]+=)?%s`)
 	// quotedVerb matches a %s within quotes, where the quotes of its value would have no effect.
 	quotedVerb = regexp.MustCompile(`^(?:[^'"]|'[^']*'|"[^"]*")*(?:'[^']*|"[^"]*)%s`)
 )
@@ -139,7 +143,8 @@ func unquotedValues(file *ast.File, constants map[string]bool) []token.Pos {
 			}
 			return false
 		case *ast.BasicLit, *ast.BinaryExpr:
-			if hasVerbInCommand(text(e.(ast.Expr))) {
+			_, isJoined := e.(*ast.BinaryExpr) // A format that begins with a flag is an error about that flag.
+			if value := text(e.(ast.Expr)); hasVerbInCommand(value) || isJoined && loneFlag.MatchString(value) {
 				found = append(found, e.Pos())
 				return false
 			}
@@ -150,7 +155,7 @@ func unquotedValues(file *ast.File, constants map[string]bool) []token.Pos {
 }
 
 // alreadyQuoted matches the name of a variable or function that holds arguments which package shell has quoted.
-var alreadyQuoted = regexp.MustCompile(`(?:Flags|\.quotedArgs)$`)
+var alreadyQuoted = regexp.MustCompile(`(?:Flags|[cC]ontextFlag|\.quotedArgs)$`)
 
 // qualifiedName returns "shell.Command" for that expression, and adds the file's package to a plain name.
 func qualifiedName(file *ast.File, expr ast.Expr) string {

@@ -145,7 +145,7 @@ func withSuggestion(req *Request, names []poolname.Ref, err error) error {
 func checkNamesArePools(req *Request, names []poolname.Ref) error {
 	for _, n := range names {
 		if _, statErr := os.Stat(n.Text); statErr == nil && !req.readsFiles() {
-			return fmt.Errorf("%s is a file, not a pool: did you mean --filename %s?", n.Text, n.Text)
+			return fmt.Errorf("%s is a file, not a pool: did you mean %s?", n.Text, shell.Command("--filename %s", n.Text))
 		}
 		if _, ok := catalog.Lookup(n.Text); ok {
 			return fmt.Errorf("%s is a rule, not a pool: did you mean 'rules explain %s'?", n.Text, n.Text)

@@ -105,7 +105,7 @@ func (req *Request) inputFlags() string {
 		}
 		flags += flag("-k", &req.Files.Kustomize)
 		if req.Dated {
-			flags += " --now " + req.Now.Format(time.RFC3339)
+			flags += shell.Command(" --now %s", req.Now.Format(time.RFC3339))
 		}
 	case req.Demo:
 		flags = " --demo"

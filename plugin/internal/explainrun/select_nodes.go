@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // findNodeInMachinePools finds a Node that has no Machine, because most providers create none for a MachinePool.
@@ -42,7 +43,7 @@ func checkNodesAreUnique(parts []namedPart) error {
 			return namespace + "/" + name
 		}))
 		if len(clusters) > 1 {
-			return fmt.Errorf("%d clusters have a Node %q: %s; choose one, as in --cluster %s", len(clusters), same[0].Name, strings.Join(clusters, ", "), clusters[0])
+			return fmt.Errorf("%d clusters have a Node %q: %s; choose one, as in %s", len(clusters), same[0].Name, strings.Join(clusters, ", "), shell.Command("--cluster %s", clusters[0]))
 		}
 	}
 	return nil

@@ -91,7 +91,7 @@ func (o *setupOptions) jobNotes(survey Survey, input checkrun.Input, hideSecrets
 func checksNote(groups []string) string {
 	subjects := map[string]string{checkrun.RenderGroup: "a RenderPin", checkrun.LintGroup: "a Terraform module for a MachinePool"}
 	found := lists.Map(groups, func(group string) string { return subjects[group] })
-	flag := "--checks " + strings.Join(groups, ",")
+	flag := shell.Command("--checks %s", strings.Join(groups, ","))
 	return "The repository has " + strings.Join(found, " and ") + ", so a new CI job runs with " + flag + ". The commits above were replayed without that flag. To try the flag, run `check --base-ref HEAD " + flag + "`."
 }
 

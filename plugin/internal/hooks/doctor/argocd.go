@@ -90,7 +90,7 @@ func (a *argoChecker) checkServer(ctx context.Context) error {
 		a.addProblem(fmt.Sprintf("Service %s has no port %d", name, portOf(address)), a.regenerateAdvice())
 	}
 	if instance.Insecure {
-		a.addProblem("argocd-server runs with --insecure, and the Job sends its token only over TLS", a.regenerateAdvice("--argocd-server HOST_OF_ITS_INGRESS"))
+		a.addProblem("argocd-server runs with --insecure, and the Job sends its token only over TLS", a.regenerateAdvice("--argocd-server", "HOST_OF_ITS_INGRESS"))
 	}
 	if strings.Trim(instance.RootPath, "/") != strings.Trim(address.Path, "/") {
 		a.addProblem(fmt.Sprintf("argocd-server has the root path %q, and the Job's address has %q", instance.RootPath, address.Path), a.regenerateAdvice())

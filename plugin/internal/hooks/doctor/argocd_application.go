@@ -33,7 +33,7 @@ func (a *argoChecker) checkApplication(ctx context.Context) (err error) {
 	case a.app == nil && a.localServer == nil:
 		return errors.New("the Application is not in this cluster")
 	case a.app == nil:
-		a.addProblem(describe(target)+" does not exist", "create it, or "+a.regenerateAdvice("--application NAMESPACE/NAME"))
+		a.addProblem(describe(target)+" does not exist", "create it, or "+a.regenerateAdvice("--application", "NAMESPACE/NAME"))
 		return nil
 	}
 	if a.app.Get("spec", "sourceHydrator").Exists() {
@@ -95,7 +95,7 @@ func (a *argoChecker) checkPermissions(ctx context.Context) error {
 		jobNames = append(jobNames, install.BarrierNames(a.preflight.Target.Name)...)
 	}
 	fix := fmt.Sprintf("%s; if the Argo CD operator manages your installation, you can instead label namespace %s %s=%s",
-		a.regenerateAdvice("--argocd-account "+account), job.Namespace, inspect.ManagedByLabel, a.argoNamespace())
+		a.regenerateAdvice("--argocd-account", account), job.Namespace, inspect.ManagedByLabel, a.argoNamespace())
 	return a.checkCanCreateJobs(ctx, types.NamespacedName{Namespace: a.argoNamespace(), Name: account}, jobNames, fix)
 }
 
@@ -119,7 +119,7 @@ func (a *argoChecker) checkProject(ctx context.Context) (err error) {
 		permitted = permitted || matches || strings.HasPrefix(pattern, "!")
 	}
 	if !permitted {
-		a.addProblem(fmt.Sprintf("namespace %s, where the Job runs, is not a destination of %s", a.preflight.Job.Namespace, describe(ref)), "add the namespace to the project's destinations, or "+a.regenerateAdvice("--namespace NAME"))
+		a.addProblem(fmt.Sprintf("namespace %s, where the Job runs, is not a destination of %s", a.preflight.Job.Namespace, describe(ref)), "add the namespace to the project's destinations, or "+a.regenerateAdvice("--namespace", "NAME"))
 	}
 	return nil
 }

@@ -186,6 +186,6 @@ func (a *argoChecker) checkServedCertificate(served *inspect.Certificate, ca mou
 	name := cmp.Or(a.preflight.pod.Flag("--argocd-server-name"), a.serverURL.Hostname())
 	validName := served.NameFor(name) // name itself if the certificate covers it, or else one that it does cover
 	if validName != name {
-		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name "+cmp.Or(validName, "NAME")))
+		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name", cmp.Or(validName, "NAME")))
 	}
 }

@@ -3,11 +3,11 @@ package doctor
 import (
 	"context"
 	"errors"
-	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -75,6 +75,6 @@ func (c *checker) passWithCaveat(message string) {
 }
 
 // regenerateAdvice tells the user to run `preflight init` again, with the given extra flags.
-func (c *checker) regenerateAdvice(flags ...string) string {
-	return "repeat your preflight init command with " + strings.Join(append([]string{"--overwrite"}, flags...), " ") + ", then commit and apply the folder that the command writes"
+func (c *checker) regenerateAdvice(args ...string) string {
+	return "repeat your preflight init command with --overwrite" + shell.Suffix(args) + ", then commit and apply the folder that the command writes"
 }

@@ -142,7 +142,7 @@ func (f *fluxChecker) checkController(ctx context.Context, runner *model.Object)
 		f.addProblem(fmt.Sprintf("%s is not in the same Flux shard as the Kustomization that it checks (%s)", describe(f.runnerRef), cmp.Or(labels.Set(want).String(), "no label")), f.regenerateAdvice())
 	}
 	if account, impersonated := flux.ImpersonatedAccount(runner); impersonated {
-		return f.checkCanCreateJobs(ctx, account, []string{f.preflight.Job.Name}, "allow the ServiceAccount to create, get, patch and delete Jobs in that namespace, or "+f.regenerateAdvice("--service-account NAME"))
+		return f.checkCanCreateJobs(ctx, account, []string{f.preflight.Job.Name}, "allow the ServiceAccount to create, get, patch and delete Jobs in that namespace, or "+f.regenerateAdvice("--service-account", "NAME"))
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (f *fluxChecker) checkSecrets(ctx context.Context) error {
 			return err
 		}
 		if !allowed {
-			f.addProblem("the Job may not get "+describe(secret)+", which holds variables or values", f.regenerateAdvice("--secret "+nameOf(secret)))
+			f.addProblem("the Job may not get "+describe(secret)+", which holds variables or values", f.regenerateAdvice("--secret", nameOf(secret)))
 		}
 	}
 	return f.checkChartCredentials(ctx)

@@ -79,7 +79,7 @@ func (c *checker) whyPodIsStuck(pod corev1.Pod) (problem, fix string) {
 	for _, container := range pod.Status.ContainerStatuses {
 		if waiting := container.State.Waiting; waiting != nil && slices.Contains(imagePullFailures, waiting.Reason) {
 			return fmt.Sprintf("pod %s cannot pull %s (%s), which blocks every sync", pod.Name, container.Image, waiting.Reason),
-				"correct --image, or " + c.regenerateAdvice("--image-pull-secret NAME")
+				"correct --image, or " + c.regenerateAdvice("--image-pull-secret", "NAME")
 		}
 	}
 	for _, condition := range pod.Status.Conditions {

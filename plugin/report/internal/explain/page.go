@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -233,7 +234,7 @@ func (p poolPage) whatToDo() []string {
 
 	// Suggest a flag rather than a whole command, since the user's input may be a pipe or need
 	// credentials.
-	flag := "--workload " + cmp.Or(p.Cluster, "CLUSTER") + "=context:NAME"
+	flag := shell.Command("--workload %s=context:NAME", cmp.Or(p.Cluster, "CLUSTER"))
 	return append(advice, "To look for the cause in the workload cluster, add "+flag+" to your command.")
 }
 

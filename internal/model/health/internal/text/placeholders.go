@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // placeholderMark begins each placeholder. Package shell escapes it, so a name such as "{logs}" cannot be taken
@@ -94,7 +95,7 @@ func nodeSelector(m *tree.Object) string {
 	if !IsShellSafeName(node) {
 		return ""
 	}
-	return " --field-selector spec.nodeName=" + node
+	return shell.Command(" --field-selector spec.nodeName=%s", node)
 }
 
 func hostOf(o *tree.Object) string {
