@@ -41,15 +41,23 @@ func Suffix(args []string) string {
 	return suffix.String()
 }
 
-var plainWord = regexp.MustCompile(`^[\w@%+=:,./-][\w@%+=:,./~-]*$`)
+var (
+	plainWord = regexp.MustCompile(`^[\w@%+=:,./-][\w@%+=:,./~-]*$`)
+	// ordinaryText has an apostrophe only after a letter, as in "Ann's files".
+	ordinaryText = regexp.MustCompile(`^(?:[\pL\d_ ,./-]|\pL')*$`)
+)
 
-// Quote quotes one word, if necessary. The result is one line, because a command may stand in a comment or
-// a table: a word with unprintable characters is written as $'first\nsecond'.
+// Quote quotes one word, if necessary. It uses the form $'first\nsecond' for two kinds of words:
+//
+//   - A word with unprintable characters, because a command in a comment or a table must be one line.
+//   - An unusual word with an apostrophe. Reports mask secrets in the finished command. After token=, they would
+//     take the backslash of an escaped apostrophe for the token, and leave the rest of the word unquoted.
 func Quote(word string) string {
+	isUnprintable := strings.ContainsFunc(word, func(r rune) bool { return !strconv.IsPrint(r) })
 	switch {
 	case plainWord.MatchString(word):
 		return word
-	case strings.ContainsFunc(word, func(r rune) bool { return !strconv.IsPrint(r) }):
+	case isUnprintable, strings.Contains(word, "'") && !ordinaryText.MatchString(word):
 		// In a shell that lacks this form, such as dash, \' would end the quotes.
 		escaped := strconv.Quote(word)
 		return "$'" + strings.ReplaceAll(escaped[1:len(escaped)-1], "'", `\047`) + "'"

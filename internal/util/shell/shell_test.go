@@ -19,6 +19,8 @@ func TestCommand(t *testing.T) {
 		{"a name does not become a flag", "kubectl delete md %s", "--all", "kubectl delete md ./--all"},
 		{"standard input", "kubectl apply -f %s", "-", "kubectl apply -f -"},
 		{"a value is no format", "kubectl get md %s", "%s", "kubectl get md %s"},
+		{"an apostrophe in a word", "kubectl apply -f %s", "Ann's files", `kubectl apply -f 'Ann'\''s files'`},
+		{"an apostrophe that could begin a secret", "kubectl get md %s", "token='a", `kubectl get md $'token=\047a'`},
 		{"a line break is escaped", "kubectl get md %s", "a\n'b", `kubectl get md $'a\n\047b'`},
 	}
 	for _, tt := range tests {
@@ -29,22 +31,22 @@ func TestCommand(t *testing.T) {
 }
 
 func TestShellsPassHostileNamesOnUnchanged(t *testing.T) {
-	printable := []string{
-		"c$(touch${IFS}x)", "`touch x`", "a; touch x", "a' ; touch x ; '", `a" ; touch x ; "`, `a\`, `\'; touch x #`,
+	quoted := []string{
+		"c$(touch${IFS}x)", "`touch x`", "a; touch x", "Ann's files", `a" ; touch x ; "`, `a\`,
 		"a > x", "a | tee x", "a && touch x", "*", "~", "{a,b}", "#a", "!!", "$HOME", "é", "",
 	}
-	unprintable := []string{"a\ntouch x", "\n'; touch x #", "\x1b[2J", "a\u202eb"}
+	escaped := []string{"a' ; touch x ; '", `\'; touch x #`, "a\ntouch x", "\n'; touch x #", "\x1b[2J", "a\u202eb"}
 
 	for _, program := range []string{"sh", "bash"} {
 		t.Run(program, func(t *testing.T) {
 			if _, err := exec.LookPath(program); err != nil {
 				t.Skip(err)
 			}
-			for _, name := range printable {
+			for _, name := range quoted {
 				assert.Equal(t, []string{"get", name, "job/" + name}, paste(t, program, Command("kubectl get %s job/%s", name, name)))
 				assert.Equal(t, []string{"get", "--context", name}, paste(t, program, "kubectl get"+Suffix([]string{"--context", name})))
 			}
-			for _, name := range unprintable { // Not every shell decodes $'...', but each must see one word.
+			for _, name := range escaped { // Not every shell decodes $'...', but each must see one word.
 				assert.Len(t, paste(t, program, Command("kubectl get %s", name)), 2, "%q", name)
 			}
 		})
