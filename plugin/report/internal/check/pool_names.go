@@ -46,7 +46,8 @@ func labelWithSize(r rollout.Rollout) string {
 // poolNotesSuffix returns a text such as " (3, stuck)": the size, and anything unusual in the rollout.
 func poolNotesSuffix(r rollout.Rollout) string {
 	var notes []string
-	if r.Machines != nil && !verdict.IsClusterWithoutMachines(r) {
+	// The size of a refused pool may be the very edit that is refused.
+	if r.Machines != nil && !verdict.IsClusterWithoutMachines(r) && r.Rolls != rollout.Refused {
 		notes = append(notes, display.Thousands(*r.Machines))
 	}
 	if r.Replaces() && !slices.Contains(impliedMethods, r.How) {

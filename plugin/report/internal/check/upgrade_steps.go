@@ -151,7 +151,7 @@ func (s ClusterSummary) Remarks() []string {
 // is how many more minor versions the control plane may advance.
 func (s ClusterSummary) stayText(stay topology.Stay) string {
 	caveat := ""
-	if slices.ContainsFunc(s.PoolsWithAnswer(rollout.Unknown), func(r rollout.Rollout) bool { return r.Pool == stay.Pool }) {
+	if slices.ContainsFunc(s.PoolsWithAnswer(rollout.Unknown), func(r rollout.Rollout) bool { return r.Subject() == stay.Pool }) {
 		caveat = ", but may roll for another reason"
 	}
 	switch {

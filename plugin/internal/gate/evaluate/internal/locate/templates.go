@@ -2,6 +2,7 @@ package locate
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -87,12 +88,15 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 func (l *Locator) seemsUnused(name string, release *target.Unit) bool {
 	file := l.diffs.files[name]
 	if !file.IsChartTemplate() {
-		return file.IsUnusedValuesIn(release.Unit)
+		return file.IsUnusedValuesIn(release.Unit) && !slices.Contains(chartSelectors, path.Base(name))
 	}
 	_, text := file.Texts()
 	mayComeFromFile := func(o *render.Object) bool { return o.Origin.Template == "" || o.Origin.Template == name }
 	return !namedTemplate.Match(text) && !slices.ContainsFunc(release.Objects, mayComeFromFile)
 }
+
+// chartSelectors are no values, but choose the dependencies and files that a chart is rendered from.
+var chartSelectors = []string{"Chart.lock", "requirements.lock", ".helmignore"}
 
 // namedTemplate finds a definition, which the chart's other templates can include.
 var namedTemplate = regexp.MustCompile(`\{\{-?\s*define\s`)
