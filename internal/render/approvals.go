@@ -63,13 +63,15 @@ func (r *Recipe) addIdentityToApproval() {
 // approval digest gets it with secret values left out, while the digest that detects changes sees those too.
 func (r *Recipe) RecordField(v model.Value, except ...string) {
 	def := r.node.definition
-	withoutSecrets := r.Graph.publicText(def, v, except)
+	storedDef, storedField := asStoredDigestsRead(def, v)
+	withoutSecrets := r.Graph.publicText(storedDef, storedField, except)
 
 	// The field may hold Helm values as text, like an Application's helm.values. Reformatting that text is
 	// no change, but stored approvals cover it as it is written.
 	if withParsedValues := r.Graph.digestPartsWithValues(v, except); withParsedValues != nil {
 		r.Approval().AddIgnoringChanges(withoutSecrets)
 		r.RecordInput(withParsedValues...)
+		r.recordValuesTextAsHelmReads(cmp.Or(v.Find("helm", "values").Text(), v.Find("valuesContent").Text()))
 		return
 	}
 
@@ -158,6 +160,9 @@ func (u *Unit) Supplements() map[string]string {
 	out := map[string]string{}
 	maps.Copy(out, u.Unmodeled) // fields that may change the output, but that rendering ignores
 	n := u.node
+	if n != nil && n.isPlanned() && len(n.mergedValues) > 0 {
+		out["the merged values in its values files"] = manifest.Hash(n.mergedValues...)
+	}
 	if n == nil || n.isDiscovered() { // Only Flux and Argo CD objects have more.
 		return out
 	}

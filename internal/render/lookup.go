@@ -3,6 +3,7 @@ package render
 import (
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -102,11 +103,12 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 	NoteSuspension(r, o.Find("spec"))
 	data := manifest.DecodedData(o.Object)
 	var unused []string
-	for key := range data {
+	for _, key := range slices.Sorted(maps.Keys(data)) {
 		if len(keys) > 0 && !slices.Contains(keys, key) {
 			unused = append(unused, key)
 			delete(data, key)
 		} else if use == asValues {
+			r.recordValuesTextAsHelmReads(data[key])
 			data[key] = r.Graph.valuesDigest(data[key])
 		}
 	}

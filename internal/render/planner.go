@@ -49,6 +49,7 @@ func (g *Graph) plan(n *node) {
 	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
 	r.ownNamedFiles() // if rendering fails, an edit of any file that the spec names must still be noticed
 	r.recordUnknownFields()
+	r.recordDisputes(model.Disputes(n.definition.Object))
 	if n.isPostponed() { // its source is not downloaded yet
 		r.Content = AnyContent
 	}

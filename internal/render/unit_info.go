@@ -62,6 +62,8 @@ type expectedContent struct {
 	// ownSubmoduleCommits are those of the missing submodules in a tag of this repository. The approval
 	// digest has the files of such a tag, but not its name.
 	ownSubmoduleCommits []string
+	// mergedValues has a digest of each value in a values file that a merge key overrides for Helm.
+	mergedValues []string
 }
 
 // unitFiles are the paths of the revision that belong to a unit.

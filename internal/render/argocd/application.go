@@ -44,6 +44,11 @@ func planApplication(r *render.Recipe) {
 	r.AddStep(func(out *render.Output) {
 		out.DefaultNamespace(namespace)
 		out.Objects = syncedObjects(out.Objects)
+		for _, o := range out.Objects {
+			if manifest.DefinesUnit(o.GroupKind()) { // A HelmRelease, for example, is rendered as Argo CD has applied it.
+				o.Object = manifest.MergedAsKubectlDoes(o.Object)
+			}
+		}
 	})
 }
 

@@ -53,10 +53,26 @@ func planApplicationSet(r *render.Recipe) {
 				// The Application is made from the generator's files and the template, to which findings point.
 				o.Sources = lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} })
 				o.Sources = append(o.Sources, model.Source{File: file, Value: spec.Find("template")})
-				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: string(onlyInMode[a.Name])})
+				out.Objects = append(out.Objects, &render.Object{Object: withFinalNewlineOf(def.Object, o), Globbing: string(onlyInMode[a.Name])})
 			}
 		}
 	})
+}
+
+// withFinalNewlineOf handles a set whose file ends inside a value of its template, without a newline. The
+// generated Application inherits the dispute about that value.
+func withFinalNewlineOf(set, app *model.Object) *model.Object {
+	for _, d := range model.Disputes(set) {
+		if !d.IsFinalNewline() || len(d.Keys) < 3 || d.Keys[1] != "template" {
+			continue
+		}
+		keys := d.Keys[2:]
+		if value := manifest.ValueAt(app.Value, keys); value.IsScalar() {
+			ended := model.NewValue(manifest.StringNode(value.Text() + "\n"))
+			return model.WithDisputes(app, []model.Dispute{{Keys: keys, Kustomize: value.Alone(), Kubectl: ended}})
+		}
+	}
+	return app
 }
 
 // applicationSet is an ApplicationSet with what its generators read.

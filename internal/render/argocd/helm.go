@@ -102,6 +102,8 @@ func (r *sourceBuild) setValueReaders(rel *chart.Release, options model.Value, f
 // mergeValues merges values files, inline values, parameters and file parameters, in that order.
 func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []helmFile) (chart.Values, error) {
 	def := r.Definition()
+	// The Application's file may end inside a value. Unless kustomize has built it, that value gets its newline.
+	options = manifest.FieldIn(manifest.AsKubectlReads(def.Object), def.Object, options)
 	var layers, parameters []render.File
 	for _, f := range files {
 		switch {

@@ -24,6 +24,11 @@ func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart
 	c := render.OncePerGraph(g, folderKey{s.Tree, dir}, func() *Chart { return inspectFolder(g, s.Tree, dir) })
 	r.RecordSourceContent(s, c.Digest)
 	r.RecordInCacheKey(c.exactDigest)
+	for _, name := range c.files {
+		if isChartDefaults(s.Tree, name) {
+			render.RecordValuesAsHelmReads(r, s.Tree, name)
+		}
+	}
 	r.Names = append(r.Names, c.name)
 	r.Content |= c.facts.content
 	if c.facts.readsFiles { // with .Files even a README may reach the output, so an edit of one forces a render

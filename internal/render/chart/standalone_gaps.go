@@ -138,7 +138,8 @@ type (
 func valuesFileDigest(g *render.Graph, name string) string {
 	return render.OncePerGraph(g, valuesFileDigestKey(name), func() string {
 		values := manifest.Canonical(g.Store().File(g.Tree, name).Document())
-		return manifest.Hash(path.Base(name), values, path.Base(path.Dir(name)))
+		merged := lists.Map(manifest.OfMergeKeys(render.DisputesInValuesFile(g, g.Tree, name)), manifest.KubectlDigest)
+		return manifest.Hash(append([]string{path.Base(name), values, path.Base(path.Dir(name))}, merged...)...)
 	})
 }
 

@@ -21,15 +21,21 @@ import (
 func ReadValues(r *render.Recipe, s *render.Source, names []string) {
 	digestOf := func(t *revision.Tree, name string) string { return valuesID(r.Graph, t, name) }
 	r.ReadAs(digestOf, s, names)
+	for _, name := range names {
+		render.RecordValuesAsHelmReads(r, s.Tree, name)
+	}
 }
 
 // contentID identifies a file of a chart. Comments and layout of values.yaml do not count.
 func contentID(g *render.Graph, t *revision.Tree, name string) string {
-	isChartDefaults := path.Base(name) == "values.yaml" && t.IsFile(path.Join(path.Dir(name), discover.ChartFile))
-	if isChartDefaults {
+	if isChartDefaults(t, name) {
 		return valuesID(g, t, name)
 	}
 	return t.ID(name)
+}
+
+func isChartDefaults(t *revision.Tree, name string) bool {
+	return path.Base(name) == "values.yaml" && t.IsFile(path.Join(path.Dir(name), discover.ChartFile))
 }
 
 // valuesFileKey is the id of a file's content, with the extension that says how to parse it.

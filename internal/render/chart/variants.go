@@ -65,7 +65,10 @@ func (c *Chart) mentionsPoolKinds() bool {
 func (c *Chart) seemsToInstallController() bool { return c.controllerKeys() != nil }
 
 func valuesDiffer(g *render.Graph, name string) bool {
-	return valuesID(g, g.Tree, name) != valuesID(g, g.Other, name)
+	disputed := func(t *revision.Tree) []string {
+		return lists.Map(render.DisputesInValuesFile(g, t, name), manifest.KubectlDigest)
+	}
+	return valuesID(g, g.Tree, name) != valuesID(g, g.Other, name) || !slices.Equal(disputed(g.Tree), disputed(g.Other))
 }
 
 // candidateFiles are the YAML and JSON files of both revisions that the chart may be given.
@@ -112,6 +115,7 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 
 	// Record the values file as an input.
 	addVariantValuesToApproval(r, name)
+	render.RecordValuesAsHelmReads(r, g.Tree, name)
 	r.RecordInCacheKey(name, g.Tree.ID(name))
 	r.ListFiles(s, []string{name}, nil)
 

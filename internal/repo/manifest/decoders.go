@@ -27,18 +27,27 @@ func AsKustomizeReads(o *model.Object) *model.Object {
 }
 
 // MergeDisputes lists the disputes of an object, which may be nil, that a merge key causes.
-func MergeDisputes(o *model.Object) []model.Dispute {
-	return lists.Filter(model.Disputes(o), func(d model.Dispute) bool { return !d.IsFinalNewline() })
+func MergeDisputes(o *model.Object) []model.Dispute { return OfMergeKeys(model.Disputes(o)) }
+
+// OfMergeKeys returns the disputes that a merge key causes.
+func OfMergeKeys(disputes []model.Dispute) []model.Dispute {
+	return lists.Filter(disputes, func(d model.Dispute) bool { return !d.IsFinalNewline() })
 }
 
-// MergedAsKubectlDoes settles only the disputes about merge keys, and does so for good.
+// MergedAsKubectlDoes is AsKubectlReads for the disputes about merge keys alone.
 func MergedAsKubectlDoes(o *model.Object) *model.Object {
-	merges := MergeDisputes(o)
-	if len(merges) == 0 {
-		return o
+	return withValues(o, MergeDisputes(o), func(d model.Dispute) model.Value { return d.Kubectl })
+}
+
+// KubectlDigest identifies a disputed field and the value that kubectl reads for it.
+func KubectlDigest(d model.Dispute) string { return Hash(Hash(d.Keys...), Canonical(d.Kubectl)) }
+
+// FieldIn returns a field of o as another reading of o has it. A value that is no part of o stays as it is.
+func FieldIn(reading, o *model.Object, field model.Value) model.Value {
+	if reading == o || o.Follow(field.Path()) != field {
+		return field
 	}
-	merged := AsKubectlReads(model.WithDisputes(o, merges))
-	return model.WithDisputes(merged, lists.Filter(model.Disputes(o), model.Dispute.IsFinalNewline))
+	return reading.Follow(field.Path())
 }
 
 func withValues(o *model.Object, disputes []model.Dispute, valueOf func(model.Dispute) model.Value) *model.Object {

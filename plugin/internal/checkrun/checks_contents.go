@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -114,16 +115,18 @@ func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents
 
 // contentsOf pairs each proposed object with its previous version. A change has one Scope for each
 // management cluster, and plain manifests or a dump have exactly one.
+//
+// Every object has the values that kustomize reads, as for the render-version command, whichever tool applies it.
 func (r reader) contentsOf(change *pipeline.Change) *contents {
 	all := &contents{objects: pairInUnits(change.Units.Entries), unreadParts: brokenFiles(change)}
 	if len(change.Units.Entries) == 0 { // plain manifests have no units
 		for _, o := range change.Scopes[0].Desired.All() {
-			all.objects = append(all.objects, objectChange{head: &render.Object{Object: o}})
+			all.objects = append(all.objects, objectChange{head: &render.Object{Object: manifest.AsKustomizeReads(o)}})
 		}
 	}
 	if change.BaseIsPlain() {
 		all.plainBase = change.Scopes[0].Base
-		all.objects = pairByName(all.objects, all.plainBase.All())
+		all.objects = pairByName(all.objects, lists.Map(all.plainBase.All(), manifest.AsKustomizeReads))
 	}
 	all.objects = lists.Filter(all.objects, func(o objectChange) bool { return r.Selects(o.head.Object) })
 	return all

@@ -20,11 +20,39 @@ import (
 // does not list it: OnlyIfRecorded any approval, and VisiblePartInDigest one in the old format.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
-	replacements := slices.Concat(d.possibleReplacements(key), d.repairedFolder(folder, key))
+	ofAnySubject := slices.Concat(d.possibleReplacements(key), d.repairedFolder(folder, key), d.editedMergedValues(key))
 	if u == nil {
-		return replacements
+		return ofAnySubject
 	}
-	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), replacements)
+	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), ofAnySubject)
+}
+
+// editedMergedValues covers the values that a late merge key gives an object or an Application. The main digest
+// has those that kustomize reads instead; see model.Dispute.
+func (d *unitDigests) editedMergedValues(key string) []approval.Supplement {
+	if !d.change.ComparesRevisions() {
+		return nil
+	}
+	mergedValues := func(o target.DeliveredObject) []string {
+		return lists.Map(manifest.MergeDisputes(o.Object.Object), manifest.KubectlDigest)
+	}
+
+	var digests []string
+	isNew := true
+	for _, e := range d.change.Units.Entries {
+		isSubject := render.ID{Kind: e.Kind, Namespace: e.Namespace, Name: e.Name}.Key() == key
+		if !isSubject || len(e.RenderedInHead) == 0 || e.GroupKind == manifest.Secret { // An approval covers no value of a Secret.
+			continue
+		}
+		if after := lists.FlatMap(e.RenderedInHead, mergedValues); !slices.Equal(after, lists.FlatMap(e.RenderedInBase, mergedValues)) {
+			digests = append(digests, manifest.Hash(after...))
+			isNew = isNew && len(e.RenderedInBase) == 0
+		}
+	}
+	if len(digests) == 0 {
+		return nil
+	}
+	return []approval.Supplement{{Name: "its merged values", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: isNew}}
 }
 
 // editsOfHiddenChildren handles a parent that no longer builds. Its children with pools are then not

@@ -53,7 +53,9 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	ref := desired.Reference()
 	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
-		return o.RenderedInHead[0].Object
+		written := *o.RenderedInHead[0].Object
+		written.Object = manifest.AsKustomizeReads(written.Object)
+		return &written
 	}
 	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(management.Find(ref, mgmt.Written), desired))}
 }
