@@ -33,8 +33,27 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 
 	enforced := gate.Evaluate(in)
 	g.keepIgnoresMatching(enforced.Findings, in.Units)
+	addFormerFiles(enforced.Findings, in.Rollouts, former.files)
 	v.Merge(enforced)
 	return gatedVerdicts{Verdicts: v, approvals: result}, nil
+}
+
+// addFormerFiles lets an entry of the setting ignore name the file that v0.16.0 took for the cause of a rollout.
+func addFormerFiles(findings []model.Finding, pools []rollout.Rollout, files map[verdict.Key]string) {
+	type subject struct{ namespace, name, entry, cause string }
+	bySubject := map[subject]string{}
+	for _, r := range pools {
+		if file := files[verdict.KeyOf(&r)]; file != "" {
+			// A finding is about the pool's own manifest, or else about its entry in the Cluster.
+			bySubject[subject{r.Namespace, r.Name, "", r.CauseKey()}] = file
+			bySubject[subject{r.Namespace, r.Cluster, r.Subject(), r.CauseKey()}] = file
+		}
+	}
+	for i, f := range findings {
+		if f.Object != nil && f.FormerFile == "" {
+			findings[i].FormerFile = bySubject[subject{f.Object.Namespace, f.Object.Name, f.Subject, f.About}]
+		}
+	}
 }
 
 // keepIgnoresMatching lets an entry of the setting ignore name the file of a deleted object, even if the finding

@@ -30,6 +30,8 @@ type formerVerdict struct {
 // formerVerdicts are computed when an approval or a baseline first asks for one. The zero value has none.
 type formerVerdicts struct {
 	compute func() map[verdict.Key]formerVerdict
+	// files are those at which v0.16.0 reported the rollouts.
+	files map[verdict.Key]string
 }
 
 func (v formerVerdicts) find(r rollout.Rollout) (_ formerVerdict, found bool) {

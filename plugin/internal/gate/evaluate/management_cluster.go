@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // mgmtResult is the evaluation of one management cluster, before approvals and limits are applied.
@@ -83,9 +84,12 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	refusedPools := definitionsOfRefusedPools(ruleResult.Pools)
 
 	// Point each changed field in Helm output at the edited value. The causes that later stages add are not templated.
+	formerFiles := map[verdict.Key]string{}
 	for _, p := range ruleResult.Pools {
 		if p.IsNodePool() {
 			sizes.Resize(p.Rollout) // the rules of Cluster API call this themselves
+		} else if len(p.Because) > 0 {
+			formerFiles[verdict.KeyOf(p.Rollout)] = locator.FormerFile(p.Rollout)
 		}
 		p.Locate(locator.Trace)
 	}
@@ -113,6 +117,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	// The verdicts about the head are complete, so they can be compared with what happens if a unit
 	// syncs with only some of its new inputs.
 	former := findFormerVerdicts(in, sizes, locator, upgraded.pools, amended.Remarks, options)
+	former.files = formerFiles
 	intermediateRollouts, intermediateScaleDowns := worseThanHead(in, sizes, upgraded.pools)
 	pools, notes := withIntermediateRollouts(in, intermediateRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
 	result.NotEvaluated = notes

@@ -32,6 +32,8 @@ type Locator struct {
 	diffs *fileDiffs
 	// refined caches refineInString. Even a fleet has few distinct causes.
 	refined map[model.Position]model.Position
+	// isFormer makes Trace search as v0.16.0 did; see FormerFile.
+	isFormer bool
 }
 
 // New returns a Locator that compares files only when it needs them.

@@ -31,7 +31,7 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	pool := l.mgmt.OutcomeOfPool(r)
 	causes := slices.Clone(r.Because) // equal Clusters share this slice
 	for i, cause := range causes {
-		release := cmp.Or(templatingUnit(cause, pool, outcomes), l.substitutingUnit(r, cause))
+		release := cmp.Or(templatingUnit(cause, pool, outcomes), l.substitutingUnit(r, pool, cause))
 		if release == nil {
 			continue
 		}
@@ -48,6 +48,15 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	return causes
 }
 
+// FormerFile returns the file at which v0.16.0 reported the rollout of a pool, or "". An entry of the setting
+// ignore may name that file. It must be called before Trace has moved the causes.
+func (l *Locator) FormerFile(r *rollout.Rollout) string {
+	former, traced := *l, *r
+	former.isFormer = true
+	traced.Because = former.Trace(r)
+	return traced.FindingPosition(model.Position{}).File
+}
+
 // editInUnit finds the likeliest edit among the source files of a release, which here is any unit that
 // renders objects: a HelmRelease, Kustomization or Application. A cause that already has a line
 // moves only to an edit that shows its value, and only if that line is not edited itself.
@@ -55,7 +64,7 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 	best := release.Position()
 	bestScore := cannotBeCause
 	if cause.Line > 0 && !inPinnedRevision(release, cause) {
-		if l.diffs.isEdited(cause.Position) {
+		if !l.isFormer && l.diffs.isEdited(cause.Position) {
 			return cause.Position
 		}
 		best = cause.Position
@@ -65,7 +74,7 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 	clues := valueClues(cause.Path, l.changedInputs(r))
 	for _, file := range sourcesOf(release.Unit) {
 		edits := l.diffs.editsOf(file)
-		if len(edits) > 0 && l.seemsUnused(file, release) {
+		if len(edits) > 0 && !l.isFormer && l.seemsUnused(file, release) {
 			edits = lists.Filter(edits, clues.isLineOfValue) // A template may still include it, as a script.
 		}
 		for _, e := range edits {
@@ -103,9 +112,12 @@ var namedTemplate = regexp.MustCompile(`\{\{-?\s*define\s`)
 
 // substitutingUnit returns the Kustomization that substitutes a variable at the position of a cause, in the pool
 // or in an object that it uses, or nil.
-func (l *Locator) substitutingUnit(r *rollout.Rollout, cause rollout.Cause) *target.Unit {
+func (l *Locator) substitutingUnit(r *rollout.Rollout, pool *apply.Outcome, cause rollout.Cause) *target.Unit {
 	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	for _, o := range l.changedInputs(r) {
+		if l.isFormer && o != pool {
+			continue
+		}
 		for _, delivered := range o.RenderedInHead {
 			if delivered.Unit.Definition != nil && slices.ContainsFunc(delivered.Placeholders, isCause) {
 				return delivered.Unit
