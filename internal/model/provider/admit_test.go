@@ -119,6 +119,9 @@ var admissionRows = map[string][]string{
 		"accepted virtualMachineBootstrapCheck: {<|checkStrategy: ssh>}",
 		"accepted virtualMachineTemplate: {spec: {template: {spec: {domain: {resources: {requests: {cpu: <2|'2'>}}}}}}}",
 		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {resources: {requests: {cpu: <2|'3'>}}}}}}}",
+		"accepted virtualMachineTemplate: {spec: {template: {spec: {domain: {memory: {guest: <8Gi|8192Mi>}}}}}}",
+		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {memory: {guest: <4Gi|4096Mi>}}}}}}",
+		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {devices: {<|autoattachGraphicsDevice: false>}}}}}}",
 	},
 
 	"AzureCluster": {

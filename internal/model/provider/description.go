@@ -78,7 +78,7 @@ type Kind struct {
 	Defaults map[string]any `json:"defaults"`
 	// Formats maps a field to the normalizer that makes its equivalent spellings equal.
 	Formats map[string]string `json:"formats"`
-	// Quantities are the fields in which two spellings of a Kubernetes quantity are equal, like 0.04 and 40m.
+	// Quantities are the fields that the server rewrites in canonical form, so that 0.04 and 40m are equal.
 	// Unlike Formats, this leaves the spelling in reports as it is.
 	Quantities []string `json:"quantities"`
 	// VersionSuffix is appended to a version without build metadata.

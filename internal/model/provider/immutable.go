@@ -36,6 +36,8 @@ type Immutable struct {
 	// an absent one, apart from those in Kind.Nullable. In an API version that is not listed, and for any
 	// list, an edit between absent and empty may be refused.
 	Pointers map[string][]string `json:"pointers"`
+	// Quantities are the immutable quantities that are not in Kind.Quantities.
+	Quantities ComparedQuantities `json:"quantities"`
 
 	// MutableFields and MutableVersions can be edited in some releases of the provider.
 	MutableFields   []string `json:"mutableFields"`
@@ -136,7 +138,7 @@ func (k *Kind) judgeEditInOneVersion(d difference, r request, specs admittedSpec
 		return dependsOnController
 	case mayHaveStoredValue && mayBeDefault && class == immutableOnceSet:
 		return dependsOnDefault
-	case !isForbidden, k.decodesAlike(d, r.changed):
+	case !isForbidden, k.decodesAlike(d, r.changed), i.Quantities.areEqual(d):
 		return acceptedEdit
 	case d.absentVersusEmpty:
 		return dependsOnDecoding

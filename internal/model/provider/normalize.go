@@ -4,12 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/resource"
 	apiversion "k8s.io/apimachinery/pkg/version"
 	"sigs.k8s.io/yaml"
 )
@@ -188,33 +185,6 @@ var normalizers = map[string]func(any) any{
 		return b
 	}),
 }
-
-// withCanonicalQuantities rewrites the quantities of a normalized spec in place, and returns the spec.
-func (k *Kind) withCanonicalQuantities(spec Object) Object {
-	for _, field := range k.Quantities {
-		updateField(spec, splitField(field), canonicalQuantity)
-	}
-	return spec
-}
-
-// canonicalQuantity gives all spellings of a quantity the same text. It leaves other values alone.
-func canonicalQuantity(v any) any {
-	text, _ := v.(string)
-	if number, isNumber := v.(float64); isNumber {
-		text = strconv.FormatFloat(number, 'f', -1, 64)
-	}
-	if !plausibleQuantity.MatchString(text) {
-		return v
-	}
-	quantity, err := resource.ParseQuantity(text)
-	if err != nil {
-		return v
-	}
-	return resource.NewDecimalQuantity(*quantity.AsDec(), resource.DecimalSI).String()
-}
-
-// plausibleQuantity excludes exponents such as 1e999999999, whose value would take minutes to compute.
-var plausibleQuantity = regexp.MustCompile(`^[+-]?[0-9.]{1,40}([a-zA-Z]{1,2}|[eE][+-]?[0-9]{1,2})?$`)
 
 func forType[T any](reduce func(T) any) func(any) any {
 	return func(v any) any {

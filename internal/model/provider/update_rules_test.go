@@ -101,8 +101,13 @@ var updateRules = map[string][]string{
 	"TerraformClusterTemplate v1alpha1": {"refused source: {image: <a|b>}", "accepted jobs: {resources: {limits: {memory: <1Gi|1024Mi>}}}"},
 	"TerraformMachine v1alpha1":         {"refused variables: {<|spot: false>}", "accepted drift: {intervalSeconds: <60|120>}"},
 
-	"DevClusterTemplate v1beta2": {"refused backend: {<docker|inMemory>: {}}", "doubted <|controlPlaneEndpoint: {port: 6443}>"},
-	"DevMachine v1beta2":         {"refused backend: {docker: {<|customImage: a>}}", "accepted backend: {<docker: {customImage: a}|inMemory: {}>}"},
+	"AzureMachinePoolMachine v1beta1": {"refused providerID: <a|b>", "accepted providerID: <''|a>"},
+
+	"DevClusterTemplate v1beta2": {
+		"refused backend: {<docker|inMemory>: {}}", "doubted <|controlPlaneEndpoint: {port: 6443}>",
+		"refused backend: {docker: {failureDomains: [{name: a, <|controlPlane: false>}]}}",
+	},
+	"DevMachine v1beta2": {"refused backend: {docker: {<|customImage: a>}}", "accepted backend: {<docker: {customImage: a}|inMemory: {}>}"},
 }
 
 func TestUpdateRules(t *testing.T) {
@@ -134,4 +139,22 @@ func TestDoubtedSpellingOfADefaultIsAnEdit(t *testing.T) {
 	}
 	assert.True(t, k.ReadsAlike(template(""), template("mtu: 1460")))
 	assert.False(t, k.ReadsAlike(template(""), template("firewall: {defaultRulesManagement: Managed}")))
+}
+
+// These providers store a quantity as it is written, so Cluster API rotates a template that spells it differently.
+func TestOtherSpellingOfAQuantityIsAnotherTemplate(t *testing.T) {
+	for kind, fields := range map[string]string{
+		"KubevirtMachineTemplate":  "virtualMachineTemplate: {spec: {template: {spec: {domain: {memory: {guest: <8Gi|8192Mi>}}}}}}",
+		"LinodeMachineTemplate":    "osDisk: {size: <10Gi|10240Mi>}",
+		"NutanixMachineTemplate":   "memorySize: <4Gi|4096Mi>",
+		"TerraformMachineTemplate": "jobs: {resources: {limits: {memory: <1Gi|1024Mi>}}}",
+	} {
+		t.Run(kind, func(t *testing.T) {
+			template := func(side string) Object {
+				header := "apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: " + kind
+				return parse(t, header+", spec: {template: {spec: {"+edit.ReplaceAllString(fields, side)+"}}}")
+			}
+			assert.False(t, SameTemplate(template("${1}"), template("${2}")))
+		})
+	}
 }

@@ -476,6 +476,11 @@ kinds:
     defaulted: [systemAssignedIdentityRole, roleAssignmentName, dataDisks.*.lun, dataDisks.*.cachingType, sshPublicKey,
       spotVMOptions.evictionPolicy, diagnostics, networkInterfaces]
 
+- kind: AzureMachinePoolMachine
+  group: infrastructure
+  role: other
+  immutable: {onceSet: [providerID]}
+
 - kind: AzureClusterIdentity
   group: infrastructure
   role: other

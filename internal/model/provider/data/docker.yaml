@@ -67,7 +67,9 @@ kinds:
   immutable:
     always: ["*"]
     defaulted: [controlPlaneEndpoint.port]
-    pointers: {v1beta2: [backend.inMemory, backend.docker.loadBalancer.customHAProxyConfigTemplateRef]}
+    pointers:
+      v1beta2: [backend.inMemory, backend.docker.failureDomains.*.controlPlane, backend.docker.failureDomains.*.attributes.*,
+        backend.docker.loadBalancer.customHAProxyConfigTemplateRef]
 
 - kind: DevMachine
   group: infrastructure

@@ -16,7 +16,6 @@ kinds:
     The provider accepts edits of the fields that are not listed below. Its controller copies `tags` and `firewallID`
     to existing machines.
   defaults: {interfaceGeneration: legacy_config}
-  quantities: [osDisk.size, dataDisks.*.size]
   immutable: &machine
     whileSet: [backupID, backupsEnabled, diskEncryption, firewallRef, group, image, interfaces, ipv6Options, linodeInterfaces,
       networkHelper, placementGroupRef, privateIP, region, rootPass, type, vpcID, vpcRef]

@@ -13,7 +13,6 @@ kinds:
   group: infrastructure
   role: template
   note: The provider accepts edits of this kind.
-  quantities: [memorySize, systemDiskSize, dataDisks.*.diskSize]
 
 - kind: NutanixCluster
   group: infrastructure

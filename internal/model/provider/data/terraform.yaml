@@ -27,14 +27,15 @@ kinds:
     fields: [MachinePool.bootstrap]
     note: Only new instances get the new bootstrap data.
 
-- {kind: TerraformMachinePoolTemplate, group: infrastructure, role: template, quantities: [jobs.resources.*.*], immutable: {always: ["*"]}}
-- {kind: TerraformMachineTemplate, group: infrastructure, role: template, quantities: [jobs.resources.*.*], immutable: {always: ["*"]}}
-
-- kind: TerraformClusterTemplate
+- kind: TerraformMachinePoolTemplate
   group: infrastructure
   role: template
-  quantities: [jobs.resources.*.*, defaults.jobs.resources.*.*]
-  immutable: {always: ["*"]}
+  immutable: &template
+    always: ["*"]
+    quantities: {byValue: [jobs.resources.*.*, defaults.jobs.resources.*.*]}
+
+- {kind: TerraformMachineTemplate, group: infrastructure, role: template, immutable: *template}
+- {kind: TerraformClusterTemplate, group: infrastructure, role: template, immutable: *template}
 
 - kind: TerraformMachine
   group: infrastructure
