@@ -31,6 +31,8 @@ func TestTemplatesThatProvidersSeal(t *testing.T) {
 		"perhaps the default":    {aws, "{}", "{hostAffinity: default}", Unknown, "rollout/template-edited-in-place"},
 		"another default":        {aws, "{hostAffinity: default}", "{hostAffinity: host}", Refused, rules.RefusedID},
 		"the one that is open":   {openstack, "{ports: [{allowedAddressPairs: [{ipAddress: a}]}]}", "{ports: [{allowedAddressPairs: [{ipAddress: b}]}]}", Unknown, "rollout/template-edited-in-place"},
+		"an exception":           {aws, "{}", "{instanceMetadataOptions: {httpTokens: required}}", Yes, "rollout/all-pools-at-once"},
+		"perhaps a pointer":      {"KubevirtMachineTemplate", "{}", "{infraClusterSecretRef: {}}", Yes, "rollout/template-edited-in-place"},
 		"one that can be edited": {"Metal3MachineTemplate", "{image: {url: a}}", "{image: {url: b}}", Yes, "rollout/all-pools-at-once"},
 		"one that nobody knows":  {"OtherMachineTemplate", "{a: b}", "{a: c}", Yes, "rollout/template-edited-in-place"},
 	} {
@@ -99,6 +101,38 @@ func TestPossibleRefusalOfGeneratedObject(t *testing.T) {
 			assert.Contains(t, result.Findings[0].Message, "spec.network.vpc.id")
 		})
 	}
+}
+
+// Azure accepts the edit of the template, but the topology controller then fails to update the control plane.
+func TestRefusalThatOnlyTheGeneratedObjectGets(t *testing.T) {
+	withAddons := func(addons string) []string {
+		return documents(`apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: aks, namespace: default}
+spec: {topology: {classRef: {name: aks}, version: v1.33.4}}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: ClusterClass
+metadata: {name: aks, namespace: default}
+spec:
+  infrastructure: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: AzureManagedClusterTemplate, name: aks}}
+  controlPlane: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: AzureManagedControlPlaneTemplate, name: aks}}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureManagedClusterTemplate
+metadata: {name: aks, namespace: default}
+spec: {template: {}}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureManagedControlPlaneTemplate
+metadata: {name: aks, namespace: default}
+spec: {template: {spec: {location: westeurope, addonProfiles: [` + addons + `]}}}
+`)
+	}
+	_, result := evaluate(t, withAddons(""), withAddons("{name: azurepolicy, enabled: true}"))
+	require.Len(t, result.Findings, 1)
+	assert.Equal(t, "admission/generated-refused", result.Findings[0].Rule)
+	assert.Contains(t, result.Findings[0].Message, "spec.addonProfiles")
 }
 
 // Only a record of ownership tells whether a manifest removes a field that the controller may have written.

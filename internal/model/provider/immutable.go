@@ -150,6 +150,13 @@ func (k *Kind) judgeEditInOneVersion(d difference, r request, specs admittedSpec
 	return refusedEdit
 }
 
+// KnowsPointers reports whether the description lists all pointers in the API version of o. If it does
+// not, Admit overlooks an empty section that is added or removed, which the provider may refuse.
+func (k *Kind) KnowsPointers(o Object) bool {
+	_, isListed := k.Immutable.Pointers[apiVersion(o)]
+	return isListed
+}
+
 // pointersIn returns the fields that admission tells from absent ones even if they are empty.
 func (k *Kind) pointersIn(o Object) []string {
 	return slices.Concat(k.Nullable, k.Immutable.Pointers[apiVersion(o)])
@@ -165,9 +172,8 @@ func (k *Kind) admissionDiffer(r request) differ {
 
 // decodesAlike reports whether the webhook is known to read both sides of a difference in o as the same zero value.
 func (k *Kind) decodesAlike(d difference, o Object) bool {
-	_, knowsPointers := k.Immutable.Pointers[apiVersion(o)]
 	_, _, isList := bothAs[[]any](d.from, d.to) // Go tells an empty slice from nil, unless a conversion drops it
-	return d.absentVersusEmpty && knowsPointers && !isList
+	return d.absentVersusEmpty && k.KnowsPointers(o) && !isList
 }
 
 // ReadsAlike reports whether the provider reads two objects as the same. Unlike Equivalent, it is also true
@@ -179,7 +185,7 @@ func (k *Kind) ReadsAlike(a, b Object) bool {
 	if k.Equivalent(a, b) {
 		return true
 	}
-	if _, knowsPointers := k.Immutable.Pointers[apiVersion(b)]; !knowsPointers || !k.IsFullyImmutable() || apiVersion(a) != apiVersion(b) {
+	if !k.KnowsPointers(b) || !k.IsFullyImmutable() || apiVersion(a) != apiVersion(b) {
 		return false
 	}
 	differences := k.admissionDiffer(request{old: a, changed: b}).diff(nil, k.normalize(State{Object: a}), k.normalize(State{Object: b}))

@@ -27,6 +27,7 @@ type assessment struct {
 	possibleRefusals      []Refusal
 	applyOrders           []ApplyOrder
 	maybeRefusedTemplates []*model.Object // only some releases or defaults of the provider accept their edits
+	acceptedTemplates     []*model.Object // they are immutable, but the provider makes an exception for their edits
 	immutableEdits        []*model.Object // they are Admitted, and edit a field that their webhook keeps from changing
 
 	// The results of the comparison.

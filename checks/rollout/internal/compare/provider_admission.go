@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -55,6 +56,8 @@ func (m *assessment) admitProviderObject(description *provider.Kind, old, o *mod
 	case admission.Uncertain && description.IsFullyImmutable():
 		// An edit of an immutable template may only spell out a default, or be allowed in some releases.
 		m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
+	case len(admission.Refusals) == 0 && description.IsFullyImmutable() && description.KnowsPointers(m.newStore.data(o)):
+		m.acceptedTemplates = append(m.acceptedTemplates, o)
 	case len(admission.Refusals) == 0:
 		for _, doubt := range admission.Doubts {
 			m.possibleRefusals = append(m.possibleRefusals, Refusal{o, engine.Refusal(doubt)})
@@ -67,13 +70,13 @@ func isTrimmed(stored, o *model.Object) bool {
 	return ownership.IsFromCluster(stored) && stored.Version() == o.Version() && ownership.Of(stored, InVersionOf).Certain
 }
 
-// RefusalRisk says why the provider may still refuse a template edit that this package did not refuse.
-// It is empty if the provider accepts edits.
-func RefusalRisk(gk model.GroupKind) string {
-	switch k, described := provider.Lookup(gk.Group, gk.Kind); {
-	case described && k.IsFullyImmutable():
+// refusalRisk says why the provider may still refuse the edit of a template that this package did not refuse.
+// It is empty if the provider accepts the edit.
+func (m *assessment) refusalRisk(template *model.Object) string {
+	switch k, described := provider.Lookup(template.Group(), template.Kind); {
+	case described && k.IsFullyImmutable() && !slices.Contains(m.acceptedTemplates, template):
 		return "the provider's webhook refuses this edit, unless the edit only spells out a default value or your release of the provider allows it"
-	case !described && strings.HasSuffix(gk.Kind, "MachineTemplate"):
+	case !described && strings.HasSuffix(template.Kind, "MachineTemplate"):
 		return "most providers refuse this edit"
 	}
 	return ""

@@ -32,7 +32,7 @@ func (t *topology) doubtIfTemplateMayBeRefused(result outcome, before, after eng
 		o := t.assessment.maybeRefusedTemplates[i]
 		result = result.inDoubt(model.NotEvaluated{
 			ID:      "provider",
-			Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()),
+			Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + t.assessment.refusalRisk(o),
 			How:     "create a template with a new name; if you did not edit the template, use --base live, or save the base with `kubectl get --show-managed-fields`, so that defaults do not look like edits",
 		})
 	}

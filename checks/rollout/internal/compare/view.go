@@ -126,6 +126,11 @@ func (c *Change) Refusals() []Refusal { return c.assessment.refusals }
 // PossibleRefusals lists the edits that a provider may refuse, depending on something that the input does not show.
 func (c *Change) PossibleRefusals() []Refusal { return c.assessment.possibleRefusals }
 
+// RefusalRisk says why the provider may refuse the edit of a template. It is empty if the provider accepts the edit.
+func (c *Change) RefusalRisk(template *model.Object) string {
+	return c.assessment.refusalRisk(template)
+}
+
 // RefusedDeletions lists why admission refuses to delete the classes that the input drops.
 func (c *Change) RefusedDeletions() []Refusal { return c.assessment.refusedDeletions }
 

@@ -37,8 +37,8 @@ var templateEdited = Rule{Meta: model.Meta{
 // An accepted edit is no problem, because the topology controller copies the template under a new name.
 func reportEditedClassTemplates(change *compare.Change, out *model.Sink) {
 	for _, o := range classInfrastructureTemplates(change) {
-		if f, ok := contentEditFinding(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
-			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + compare.RefusalRisk(o.GroupKind()) + "; in that case, the Clusters of the ClusterClass keep the old template"
+		if f, ok := contentEditFinding(change, o); ok && change.RefusalRisk(o) != "" {
+			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + change.RefusalRisk(o) + "; in that case, the Clusters of the ClusterClass keep the old template"
 			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
 			out.Report(f)
 		}
@@ -98,14 +98,14 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	}
 
 	f, ok := contentEditFinding(change, changed)
-	reachesAllMachines := ok && compare.RefusalRisk(gk) == "" && replacesAllMachines(change, owner)
+	reachesAllMachines := ok && change.RefusalRisk(changed) == "" && replacesAllMachines(change, owner)
 	if !ok || reachesAllMachines || change.FollowsBootstrapConfig(owner) { // some providers do replace machines for such an edit
 		return
 	}
 
 	f.Message = "the content of " + gk.Kind + " " + name + " is edited in place: the machines of " + owner.Kind + " " + owner.Name + " would keep the old content, and only new machines would get the change"
 	f.Related = []model.Related{{Subject: owner.Kind + "/" + owner.Name, Position: owner.At(ref), Message: "uses the template"}}
-	if risk := compare.RefusalRisk(gk); risk != "" {
+	if risk := change.RefusalRisk(changed); risk != "" {
 		f.Message += "; " + risk
 	}
 	out.Report(withAdvice(f, "if the existing machines need the edit, put it into a copy of the "+gk.Kind+" with a new name, and refer to the copy"))
