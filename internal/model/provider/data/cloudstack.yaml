@@ -3,7 +3,6 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-cloudstack
   revision: "4ad583a"
   files: [api/v1beta3]
-  compared: [CloudStackCluster, CloudStackMachine, CloudStackMachineTemplate]
 since: v1beta3
 fixedImages:
   CloudStackMachineTemplate: [template]

@@ -3,7 +3,6 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-digitalocean
   revision: "d5a8016b"
   files: [api/v1beta1, api/webhooks]
-  compared: [DOCluster, DOClusterTemplate, DOMachine, DOMachineTemplate]
 since: v1beta1
 fixedImages:
   DOMachineTemplate: [image]

@@ -3,8 +3,6 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-gcp
   revision: 5e0bb3b2
   files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/api/v1beta1/types.go, exp/webhooks, webhooks]
-  compared: [GCPCluster, GCPClusterTemplate, GCPMachine, GCPMachineTemplate, GCPManagedCluster, GCPManagedClusterTemplate,
-    GCPManagedControlPlane, GCPManagedControlPlaneTemplate, GCPManagedMachinePool]
 since: v1beta1
 imageNames:
   GCPMachineTemplate: [image, imageFamily]

@@ -3,7 +3,6 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-ibmcloud
   revision: "290ac1e5"
   files: [api/powervs, api/vpc, internal/webhooks]
-  compared: [IBMPowerVSCluster, IBMPowerVSClusterTemplate]
 since: v1beta2
 fixedImages:
   IBMPowerVSMachineTemplate: [image, imageRef]

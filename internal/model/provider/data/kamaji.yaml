@@ -3,7 +3,6 @@ sources:
 - repository: clastix/cluster-api-control-plane-provider-kamaji
   revision: b26279a
   files: [config/crd]
-  compared: [KamajiControlPlane, KamajiControlPlaneTemplate]
 - {repository: clastix/kamaji, revision: ddbabd8, files: [internal/builders/controlplane/deployment.go]}
 kinds:
 - kind: KamajiControlPlane

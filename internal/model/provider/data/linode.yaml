@@ -3,8 +3,6 @@ sources:
 - repository: linode/cluster-api-provider-linode
   revision: 9d6f3961
   files: [config/crd, internal/webhook/v1alpha2, internal/controller/linodemachinetemplate_controller.go]
-  compared: [LinodeCluster, LinodeClusterTemplate, LinodeMachine, LinodeMachineTemplate, LinodeObjectStorageBucket,
-    LinodePlacementGroup, LinodeVPC]
 since: v1alpha2
 fixedImages:
   LinodeMachineTemplate: [image]

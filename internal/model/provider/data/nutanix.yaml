@@ -3,7 +3,6 @@ sources:
 - repository: nutanix-cloud-native/cluster-api-provider-nutanix
   revision: 946f0db3
   files: [config/crd]
-  compared: [NutanixFailureDomain, NutanixMetro, NutanixMetroSite, NutanixVirtualHADomain]
 imageNames:
   NutanixMachineTemplate: [image.name]
 fixedImages:

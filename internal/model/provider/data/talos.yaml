@@ -6,7 +6,6 @@ sources:
 - repository: siderolabs/cluster-api-bootstrap-provider-talos
   revision: e21a01e
   files: [api/v1beta1, controllers/talosconfig_controller.go]
-  compared: [TalosConfig, TalosConfigTemplate]
 - {repository: siderolabs/talos, revision: ad8823176, files: [pkg/machinery/config, internal/app/machined/pkg/controllers/k8s]}
 kinds:
 - kind: TalosControlPlane

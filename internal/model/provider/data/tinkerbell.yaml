@@ -3,7 +3,6 @@ sources:
 - repository: tinkerbell/cluster-api-provider-tinkerbell
   revision: "35ff4e5"
   files: [api/v1beta1]
-  compared: [TinkerbellMachine, TinkerbellMachineTemplate]
 fixedImages:
   TinkerbellMachineTemplate: [imageLookupFormat, "templateOverride#IMG_URL"]
 kinds:
