@@ -72,7 +72,7 @@ func LacksBase(n model.NotEvaluated) bool { return n.ID == noBaseNote.ID && n.Ob
 // The "not evaluated" notes of checks that find nothing to examine.
 var (
 	noPoolsNote = model.NotEvaluated{
-		ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize",
+		ID: "input", Because: "the input has no pool", How: "name the manifests with --filename or --kustomize",
 	}
 	noPoolsInItemsNote = model.NotEvaluated{
 		ID: "input", Because: "the function's input has no Cluster, pool or control plane", How: "add the function to the kustomization that builds the pools",

@@ -14,7 +14,7 @@ import (
 // could not be evaluated". It returns "" if there is nothing to add to the other clauses.
 func (v *Verdict) unknownText() string {
 	if canNamePoolsChangesOrUnits := v.unknown.hasSpecificParts(); canNamePoolsChangesOrUnits {
-		return display.JoinNonEmpty(", ", v.unknownPoolsText(), v.unevaluatedChangesText(), v.unrenderedUnitsText())
+		return display.JoinNonEmpty(", ", joinUnevaluated(v.unknownPoolsText(), v.unevaluatedChangesText()), v.unrenderedUnitsText())
 	}
 	if furtherMachinesMayRoll := v.unknown.mayRoll(); !furtherMachinesMayRoll {
 		return ""
@@ -30,6 +30,16 @@ func (v *Verdict) unknownText() string {
 		return "" // The verdict already says "may scale down ..., whose new size cannot be read".
 	}
 	return "input is missing"
+}
+
+const notEvaluated = " could not be evaluated"
+
+// joinUnevaluated writes "1 pool and HelmRelease clusters/tools could not be evaluated" for two clauses that end alike.
+func joinUnevaluated(pools, changes string) string {
+	if subject, endsAlike := strings.CutSuffix(pools, notEvaluated); endsAlike && changes != "" {
+		return subject + " and " + changes
+	}
+	return display.JoinNonEmpty(", ", pools, changes)
 }
 
 // possibleDeletionText returns a clause such as "may delete 8 machines in 2 pools", or "".
@@ -99,7 +109,7 @@ func unknownPoolTexts(pools []rollout.Rollout, suffix string) []string {
 		if mayBeDeleted(same[0]) {
 			parts = slices.Insert(parts, 0, subject+" may be deleted")
 		} else {
-			parts = append(parts, subject+" could not be evaluated")
+			parts = append(parts, subject+notEvaluated)
 		}
 	}
 	return parts
@@ -109,7 +119,7 @@ func (v *Verdict) unevaluatedChangesText() string {
 	if len(v.unknown.changes) == 0 {
 		return ""
 	}
-	return display.SomeOf(v.unknown.changes, 1, evaluate.Change.Title) + " could not be evaluated"
+	return display.SomeOf(v.unknown.changes, 1, evaluate.Change.Title) + notEvaluated
 }
 
 func (v *Verdict) unrenderedUnitsText() string {
