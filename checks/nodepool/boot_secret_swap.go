@@ -25,9 +25,12 @@ func (secret bootstrapSecret) replacementBegan(p *Pool) time.Time {
 	if p.Workload == nil || p.Workload.Reference != secret.name {
 		return time.Time{}
 	}
+	if p.isPausedOrBlocked() {
+		return time.Time{} // The operator gets no further than step 1, which it may repeat at each attempt.
+	}
 
 	began := p.tokenSwapBegan()
-	if began.IsZero() && p.requestsOtherRelease() && !p.isPausedOrBlocked() {
+	if began.IsZero() && p.requestsOtherRelease() {
 		began = conditions.FieldEditedAt(p.Object, "spec", "release")
 	}
 	if !p.Timer().Reached(began.Add(-maxClockSkew)) {
@@ -55,7 +58,7 @@ func (p *Pool) tokenSwapBegan() time.Time {
 
 	// Some operators move the expiry at each attempt. If one has failed, it has still written the conditions.
 	retired := old.Expires.Add(-oldTokenLifetime)
-	if reported := p.updateReportedAt(); !reported.IsZero() && reported.Before(retired) && !p.isPausedOrBlocked() {
+	if reported := p.updateReportedAt(); !reported.IsZero() && reported.Before(retired) {
 		return reported
 	}
 	return retired

@@ -110,6 +110,10 @@ func TestMissingSecretGetsTimeOnlyWhileThePayloadChanges(t *testing.T) {
 		"only the edit dates it":                        {edits: []string{expiry, "other: ''"}},
 		"nothing dates it":                              {edits: []string{expiry, "other: ''", editedAt, "time: null"}, wantFailing: true},
 		"no operator wrote the expiry":                  {edits: []string{"2027-01-12T10:59:59Z", "2027-02-01T00:00:00Z"}, wantFailing: true},
+		"the operator moves the expiry of a paused pool": {
+			edits:       []string{"  management: {upgradeType: Replace}", "  management: {upgradeType: Replace}\n  pausedUntil: 'true'"},
+			wantFailing: true,
+		},
 		"each failed attempt moves the expiry": {
 			edits: []string{
 				"UpdatingVersion, status: 'False', reason: AsExpected, lastTransitionTime: '2026-12-03T09:00:00Z'",
