@@ -154,10 +154,16 @@ func TestLiveViewOfAnUpgradeInPlace(t *testing.T) {
 	}
 	r.complete("4.18.9")
 	watch.shows(`Healthy.*3 of 3 machines are available and up to date`)
+	wait.Exits(0)
+
+	// The MachineSet gets a new configuration before any condition reports it.
+	r.edit("NodePool", "spec: {tuningConfig: [{name: latency}]}")
+	r.deploy("dddd4444", "4.18.9")
+	watch.shows(`Progressing.*Change: new configuration`)
 
 	watch.Interrupt()
+	watch.Exits(0)
 	for _, command := range []onTerminal{watch, wait} {
-		command.Exits(0)
 		assert.True(t, command.window.Echoes())
 
 		history := withoutErasedFrames(command.window.Close())

@@ -31,6 +31,9 @@ func nodePoolTarget(p *nodepool.Pool) pool.Target {
 			}
 		}
 	}
+	if len(parts) == 0 && deploysOtherConfiguration(p) { // The operator writes its conditions last.
+		parts = []string{"new configuration"}
+	}
 	if len(parts) == 0 {
 		parts = []string{"the NodePool's present spec"} // An edit was taken back, or the objects name none.
 	}
@@ -67,6 +70,12 @@ func changesConfiguration(p *nodepool.Pool) bool {
 	template, _ := p.Conditions.Get(nodepool.UpdatingTemplate)
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
 	return config.True() || !template.True()
+}
+
+// deploysOtherConfiguration reports whether the machines are to get another payload of the same release.
+func deploysOtherConfiguration(p *nodepool.Pool) bool {
+	deployed, completed := p.Hashes.Deployed, p.Hashes.Completed
+	return deployed.Set() && completed.Set() && !completed.Is(deployed.Value) && p.Versions.Completed.Is(p.Versions.Deployed.Value)
 }
 
 // clusterPoolTarget lists the fields for which a Cluster API pool rolls. Its Key omits their old values, which
