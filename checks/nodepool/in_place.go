@@ -24,7 +24,7 @@ func (p *Pool) inPlaceUpdate() health.InPlaceUpdate {
 		return health.InPlaceUpdate{}
 	}
 
-	update := health.InPlaceUpdate{Machines: p.inPlaceVersions()}
+	update := health.InPlaceUpdate{Machines: p.inPlaceVersions(), TakenBack: p.inPlaceWasTakenBack()}
 	if fault, failed := p.inPlaceFault(); failed {
 		update.FailedNode = conditions.InPlaceFailedNode(fault.Quoted.Message)
 	}
@@ -195,7 +195,22 @@ func (p *Pool) updateReportedAt() time.Time {
 // inPlaceIsFinished reports whether every node has what the NodePool asks for. A MachineSet also looks complete
 // just before the operator gives it a new target.
 func (p *Pool) inPlaceIsFinished() bool {
-	return p.Workload != nil && p.Rollout.Complete == Yes && (p.pendingWork() != health.Rollout || p.awaitsCompletionRecord())
+	if p.Workload == nil || p.Rollout.Complete != Yes || p.inPlaceWasTakenBack() {
+		return false
+	}
+	return p.pendingWork() != health.Rollout || p.awaitsCompletionRecord()
+}
+
+// inPlaceWasTakenBack reports whether the pool returned to its last completed payload in the middle of an update.
+// The upgrader then does nothing more: it restores no node, and leaves the message that a completion would remove.
+func (p *Pool) inPlaceWasTakenBack() bool {
+	if p.Workload == nil || p.Rollout.Complete != Yes {
+		return false
+	}
+	progress, _ := p.Workload.Object.Annotation(AnnotationInPlaceProgress)
+	failure, _ := p.Workload.Object.Annotation(AnnotationInPlaceFailed)
+	target, _ := p.Workload.Object.Annotation(AnnotationInPlaceTarget)
+	return target != "" && (progress != "" || failure != "")
 }
 
 // inPlaceCounts adds what the MachineSet of an InPlace pool does not count. The upgrader's own count is gone

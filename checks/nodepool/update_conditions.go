@@ -1,6 +1,10 @@
 package nodepool
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+)
 
 // This file reads the NodePool conditions UpdatingConfig and UpdatingVersion. While one is True, its
 // message ends with the target of the update: a hash or a version. An in-place upgrade may report
@@ -17,7 +21,7 @@ func conditionShowsUpdate(p *Pool, typ string) Answer {
 	switch {
 	case !ok:
 		return Unknown
-	case c.True() && p.isRecordedAsCompleted(lastWord(c.Message)):
+	case c.True() && p.isRecordedAsCompleted(lastWord(c.Message)), c.True() && p.quotesCompletedUpdateInPlace(c):
 		return Unknown
 	case c.True(), c.Reason == InPlaceFailed:
 		return Yes
@@ -33,6 +37,13 @@ func (p *Pool) isRecordedAsCompleted(target string) bool {
 	return target != "" && slices.ContainsFunc([]Fact{
 		p.Versions.Completed, p.Hashes.RolloutBaseline, p.Hashes.CompletedConfig,
 	}, func(f Fact) bool { return f.Is(target) })
+}
+
+// quotesCompletedUpdateInPlace reports whether a condition still has the upgrader's count for a payload that has
+// since reached all nodes. The operator writes its conditions before it looks for the completion.
+func (p *Pool) quotesCompletedUpdateInPlace(c Condition) bool {
+	target := conditions.InPlaceTarget(c.Message)
+	return target != "" && p.Hashes.Completed.Is(target)
 }
 
 func conditionsShowAnyUpdate(p *Pool) bool {

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -94,6 +95,40 @@ func TestFailedUpdateInPlaceIsTheSameBeforeTheOperatorCopiesIt(t *testing.T) {
 	patient := explainRacks(t, "in-place-failure", replacing(), "--stuck-after", "10m")
 	assert.Regexp(t, `^NodePool clusters/racks  Progressing`, patient)
 	assert.Regexp(t, "(?i)"+failed, patient)
+}
+
+func TestEndOfAnUpdateInPlace(t *testing.T) {
+	const (
+		progress = "'Nodepool update in progress. Target Config version: %s. Total Nodes: 7. Upgraded: 6'"
+		target   = "hypershift.openshift.io/nodePoolTargetConfigVersion: b52e90f4"
+	)
+	for name, test := range map[string]struct {
+		edits      []string
+		want, lack string
+	}{
+		"the condition still has the upgrader's last count": {
+			edits: []string{
+				"UpdatingVersion, status: 'False'", "UpdatingVersion, status: 'True', message: " + fmt.Sprintf(progress, "b52e90f4"),
+				"2027-01-12T07:00:00Z", "2027-01-12T08:50:00Z",
+			},
+			want: `Progressing.*\n7 of 7 machines are available\.`, lack: `outdated|taken back`,
+		},
+		"the next update was taken back": {
+			edits: []string{target, target + ", hypershift.openshift.io/nodePoolUpgradeInProgressTrue: " + fmt.Sprintf(progress, "0d0d0d0d")},
+			want:  `(?s)Healthy.*7 of 7 machines are available\..*taken back`, lack: `up to date`,
+		},
+		"the next update failed, and was taken back": {
+			edits: []string{target, target + ", hypershift.openshift.io/nodePoolUpgradeInProgressFalse: 'Node rack-6.example in nodepool degraded: disk full'"},
+			want:  `(?s)Stuck.*7 of 7 machines are available\..*taken back`, lack: `up to date| yes `,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			input := textedit.All(fixture.Read(t, casetest.Dir(t, "in-place-progress")+"/finished.yaml"), test.edits...)
+			page := program.RunWithInput(t, input, "explain", "np/racks", "-n", "clusters", "-f", "-", "--now", inPlaceTime).Stdout
+			assert.Regexp(t, test.want, page)
+			assert.NotRegexp(t, test.lack, page)
+		})
+	}
 }
 
 func TestMissingSecretGetsTimeOnlyWhileThePayloadChanges(t *testing.T) {

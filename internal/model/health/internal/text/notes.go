@@ -13,6 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
+const takenBackNote = "an update in place was taken back before it finished, and HyperShift does not undo it, " +
+	"so the nodes that it reached keep it until the pool's next update; to find them, compare the annotation " +
+	"machineconfiguration.openshift.io/currentConfig of the Nodes in the hosted cluster"
+
 // Notes name the status fields that cannot be read, failures that the health does not reflect, and times
 // that the input lacks.
 func Notes(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
@@ -23,6 +27,9 @@ func Notes(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
 	}
 	if missing := missingChildNote(analysis.Tree, diagnosis); missing != "" {
 		notes = append(notes, missing)
+	}
+	if analysis.Tree.InPlaceUpdate.TakenBack {
+		notes = append(notes, takenBackNote)
 	}
 	if conflict := replicasConflict(analysis.Tree); conflict != "" && !isScaling(analysis, health) {
 		notes = append(notes, conflict)

@@ -62,7 +62,9 @@ type Facts struct {
 type InPlaceUpdate struct {
 	// FailedNode is the Node at which the upgrader has stopped, or "".
 	FailedNode string
-	Machines   map[*model.Object]InPlaceMachine
+	// TakenBack is true if an edit was reverted before its update had finished, so some nodes may still have it.
+	TakenBack bool
+	Machines  map[*model.Object]InPlaceMachine
 }
 
 // InPlaceMachine is how far one Machine is.
