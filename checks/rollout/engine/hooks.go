@@ -3,11 +3,15 @@ package engine
 import (
 	"context"
 	"encoding/json"
+	"maps"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
 	controlplaneadmission "sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/admission"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
+	conversionutil "sigs.k8s.io/cluster-api/util/conversion"
 	webhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 )
 
@@ -34,6 +38,7 @@ func AdmitMachinePool(old, object Object) ([]Refusal, error) {
 
 type objectPointer[T any] interface {
 	*T
+	metav1.Object
 	runtime.Object
 }
 
@@ -51,6 +56,20 @@ func asStored[T any](converted *T, manifest Object) (*T, error) {
 	return stored, json.Unmarshal(data, stored)
 }
 
+// decodeOverStored converts a v1beta1 manifest that is applied over a stored object. The API server keeps the
+// v1beta2 form in an annotation, and the conversion restores from it what v1beta1 lacks, such as kubeadm's timeouts.
+func decodeOverStored[T any](manifest Object, stored metav1.Object, decodeObject func(Object) (*T, error)) (*T, error) {
+	metadata := map[string]any{}
+	written, _ := manifest["metadata"].(map[string]any)
+	maps.Copy(metadata, written)
+	annotated := &unstructured.Unstructured{Object: maps.Clone(manifest)}
+	annotated.Object["metadata"] = metadata
+	if err := conversionutil.MarshalData(stored, annotated); err != nil {
+		return nil, err
+	}
+	return decodeObject(annotated.Object)
+}
+
 // newHook returns a Hook that runs a webhook's defaulting and validation. On update, prepareUpdate
 // first copies the fields that survive applying a manifest without them.
 func newHook[T any, P objectPointer[T]](decodeObject func(Object) (*T, error), validator webhook.Validator[P], prepareUpdate ...func(before, after P) error) Hook {
@@ -63,6 +82,11 @@ func newHook[T any, P objectPointer[T]](decodeObject func(Object) (*T, error), v
 		if before != nil {
 			if before, err = asStored(before, old); err != nil {
 				return nil, err
+			}
+			if isV1Beta1(object) {
+				if after, err = decodeOverStored(object, P(before), decodeObject); err != nil {
+					return nil, err
+				}
 			}
 			if after, err = asStored(after, object); err != nil {
 				return nil, err
