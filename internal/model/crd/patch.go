@@ -16,18 +16,24 @@ import (
 //
 // Nothing marks a patch, but it lacks a required field directly below spec. For a complete object, the result is nil.
 func (s *Schema) omissionsOfPatch(o, old *model.Object) []Violation {
+	hasEarlierManifest := old != nil && model.ProvenanceOf(old) == model.Manifest
 	changesAPIVersion := old != nil && old.APIVersion != o.APIVersion
-	if !s.IsBuiltIn() && !changesAPIVersion {
-		return nil // With a CRD, only the fields that the base lacks too are excused.
+	// A CRD decides, unless an earlier manifest shows a patch. A provider's manifest cannot show that, because
+	// its webhook may fill in the field that is missing.
+	mayBePatch := s.IsBuiltIn() || changesAPIVersion || hasEarlierManifest && isInTable(o)
+	if !mayBePatch {
+		return nil
 	}
 
 	missing := lists.Filter(s.validate(o, nil), func(v Violation) bool { return !o.Follow(v.Field).Exists() })
-	belowSpec := lists.Filter(missing, func(v Violation) bool { return strings.Count(v.Field, ".") == 1 })
+	// Complete manifests often leave a field to the webhook, such as the selector of a MachineDeployment.
+	unfilled := lists.Filter(missing, func(v Violation) bool { return !isDefaultedByWebhook(o, v.Field) })
+	belowSpec := lists.Filter(unfilled, func(v Violation) bool { return strings.Count(v.Field, ".") == 1 })
 
 	var isPatch bool
-	if old == nil || changesAPIVersion && model.ProvenanceOf(old) != model.Manifest {
+	if old == nil || changesAPIVersion && !hasEarlierManifest {
 		// No earlier manifest can be compared. A single missing field is more likely a mistake.
-		isPatch = len(belowSpec) > 0 && len(missing) > 1
+		isPatch = len(belowSpec) > 0 && len(unfilled) > 1
 	} else {
 		isPatch = slices.ContainsFunc(belowSpec, func(v Violation) bool { return !old.Follow(v.Field).Exists() })
 	}

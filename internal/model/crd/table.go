@@ -10,6 +10,7 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
@@ -127,6 +128,9 @@ func sharedTable(apiVersion, kind string) *tableField {
 	}
 	return root.(*tableField)
 }
+
+// isInTable reports whether the object is of one of Cluster API's or HyperShift's own kinds.
+func isInTable(o *model.Object) bool { return len(sharedTable(o.APIVersion, o.Kind).children) > 0 }
 
 // find returns the constraints at a path of an object, such as spec.files[2].contentFrom.
 func (f *tableField) find(path string) Constraint {

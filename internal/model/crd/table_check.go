@@ -113,7 +113,7 @@ func (f *tableField) ownViolation(v, old model.Value) string {
 		return fmt.Sprintf("must be at least %d", *f.Minimum)
 	case integer && f.Maximum != nil && n > *f.Maximum:
 		return fmt.Sprintf("must be at most %d", *f.Maximum)
-	case f.NotEmpty && isEmpty(v):
+	case f.NotEmpty && IsEmpty(v):
 		return "must not be empty"
 	case f.MaxItems > 0 && len(v.Items()) > f.MaxItems:
 		return fmt.Sprintf("must have at most %d items", f.MaxItems)
@@ -129,8 +129,9 @@ func (f *tableField) ownViolation(v, old model.Value) string {
 	return ""
 }
 
-// isEmpty is true for "", [] and {}, and for a mapping whose fields are all null, since the API server drops those.
-func isEmpty(v model.Value) bool {
+// IsEmpty is true for an absent field, "", [] and {}, and for a mapping whose fields are all null, since the
+// API server drops those.
+func IsEmpty(v model.Value) bool {
 	for _, field := range v.Fields() {
 		if field.Exists() {
 			return false

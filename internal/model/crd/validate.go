@@ -50,13 +50,19 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 // violationsAcrossAPIVersions validates a manifest that moves to another API version. The API server
 // accepts an invalid value that does not change, but fields move between versions, and only a conversion
 // webhook could match them. So a value counts as unchanged if the old spec has it in any field. Likewise, a
-// field is not missing if the mapping that lacks it has only moved.
+// field is not missing if the mapping that lacks it has only moved, or if the old manifest left it empty.
 func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
 	return lists.Filter(s.validate(o, nil), func(v Violation) bool {
-		if dot := strings.LastIndexByte(v.Field, '.'); dot >= 0 && !o.Follow(v.Field).Exists() {
-			return !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
+		value, before := o.Follow(v.Field), old.Follow(v.Field)
+		if dot := strings.LastIndexByte(v.Field, '.'); dot >= 0 && !value.Exists() {
+			isDroppedByConversion := before.Exists() && IsEmpty(before)
+			return !isDroppedByConversion && !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
 		}
-		text := o.Follow(v.Field).Text()
+		rules := sharedTable(o.APIVersion, o.Kind).find(v.Field).Rules
+		if slices.ContainsFunc(rules, func(r Rule) bool { return r.Message == v.Message }) && Equal(value, before) {
+			return false
+		}
+		text := value.Text()
 		isUnchanged := text != "" && anyScalar(old.Find("spec"), func(stored string) bool { return stored == text })
 		return !isUnchanged
 	})

@@ -45,15 +45,18 @@ func HasMutatingWebhook(gk model.GroupKind) bool {
 
 // mayBeRepairedByWebhook reports whether a mutating webhook can make the field valid. old is nil for a creation.
 func mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
+	// A stored object has its defaults already, so the webhook does not encode an update.
+	isEncoded := old == nil && HasMutatingWebhook(o.GroupKind())
+	return isDefaultedByWebhook(o, path) || isEncoded && isRepairedByEncoding(o, path)
+}
+
+// isDefaultedByWebhook reports whether a mutating webhook sets the field.
+func isDefaultedByWebhook(o *model.Object, path string) bool {
 	if !HasMutatingWebhook(o.GroupKind()) {
 		return false
 	}
 	hook := mutatingWebhooks[o.Kind]
-	if slices.Contains(hook.overwritten, path) || slices.Contains(hook.filled, path) && isEmpty(o.Follow(path)) {
-		return true
-	}
-	// A stored object has its defaults already, so the webhook leaves an update as it is.
-	return old == nil && isRepairedByEncoding(o, path)
+	return slices.Contains(hook.overwritten, path) || slices.Contains(hook.filled, path) && IsEmpty(o.Follow(path))
 }
 
 // isRepairedByEncoding reports whether a field becomes valid when a webhook encodes the object from its Go type,
@@ -68,5 +71,5 @@ func isRepairedByEncoding(o *model.Object, path string) bool {
 	if !o.Follow(path).Exists() {
 		return slices.Contains(parent.ZeroFilled, name)
 	}
-	return o.Version() == "v1beta1" && isEmpty(o.Follow(path)) && !slices.Contains(parent.Required, name)
+	return o.Version() == "v1beta1" && IsEmpty(o.Follow(path)) && !slices.Contains(parent.Required, name)
 }

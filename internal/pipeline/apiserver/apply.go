@@ -27,6 +27,8 @@ type Change struct {
 	IsRenamed func(*model.Object) bool
 	// UsesServerSideApply reports whether an object is sent with server-side apply. It may be nil.
 	UsesServerSideApply func(*model.Object) bool
+	// MayHaveHiddenFields reports whether a chart renders an object from inputs that cannot be read. It may be nil.
+	MayHaveHiddenFields func(*model.Object) bool
 }
 
 func (c Change) isRenamed(o *model.Object) bool { return c.IsRenamed != nil && c.IsRenamed(o) }
@@ -121,8 +123,12 @@ func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
 	if hadOldStyleReferences := old != nil && crd.WithCurrentReferences(old) != old; hadOldStyleReferences {
 		manifest = crd.WithCurrentReferences(manifest)
 	}
-	if mergeable(manifest, old) {
+	switch {
+	case mergeable(manifest, old):
 		manifest = merge(manifest, old, ownership.Of(old, nil))
+	case manifest.Kind == "KubeadmControlPlaneTemplate" && old != nil && old.Rendered() && old.APIVersion == manifest.APIVersion:
+		// The template is immutable, but spelling out a part of its default rolloutStrategy changes nothing.
+		manifest = withEarlierDefaults(manifest, old, schemas.For(old).Default(old))
 	}
 	return schemas.For(manifest).Default(manifest)
 }
@@ -142,6 +148,13 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 			violationsIfKept := schema.Validate(schema.Default(fuller), old)
 			violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 		}
+		if mergeable(manifest, old) {
+			ofOthers := ownership.LeftToOtherManagers(old, o)
+			violations = slices.DeleteFunc(violations, func(v crd.Violation) bool { return slices.Contains(ofOthers, v.Field) })
+		}
+	}
+	if len(violations) > 0 && schema.IsBuiltIn() && c.MayHaveHiddenFields != nil && c.MayHaveHiddenFields(manifest) {
+		violations = slices.DeleteFunc(violations, func(v crd.Violation) bool { return isEmptyOnBothSides(v.Field, o, old) })
 	}
 	out.reject(o, violations)
 	isAboutSpec := func(v crd.Violation) bool { return strings.HasPrefix(v.Field, "spec") }
@@ -151,6 +164,12 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 
 	serverSide := c.UsesServerSideApply != nil && c.UsesServerSideApply(manifest)
 	out.reportUnknownFields(o, old, schema, serverSide)
+}
+
+// isEmptyOnBothSides reports whether a field is absent or empty, although the change did not remove its value.
+// old is nil for a creation.
+func isEmptyOnBothSides(path string, o, old *model.Object) bool {
+	return crd.IsEmpty(o.Follow(path)) && (old == nil || crd.IsEmpty(old.Follow(path)))
 }
 
 // withFieldsThatMayStay adds to a manifest the omitted fields that the cluster may keep, although the base does not

@@ -6,9 +6,11 @@
 //   - A CRD: Defaults, OpenAPI validation, list keys and CEL rules, including transition rules and
 //     ratcheting, through the API server's own libraries. A new field that it lacks is a refusal where
 //     Flux or Argo CD uses server-side apply, and else a warning.
-//   - Built-in table, Cluster API v1.14.2 and kubeadm: Defaults, enums, patterns and numeric ranges.
-//   - Built-in table, NodePool: The same, plus types, immutable fields and rules between fields.
-//   - Built-in table, HostedCluster: Defaults and immutable fields.
+//   - Built-in table, Cluster API v1.14.2 and kubeadm: Defaults, required fields, enums, patterns,
+//     numeric ranges and CEL rules. For v1beta2, also limits on size and the keys of lists.
+//   - Built-in table, NodePool: Defaults, required fields, enums, patterns, numeric ranges, types,
+//     immutable fields and rules between fields.
+//   - Built-in table, HostedCluster: Defaults, types, required fields and immutable fields.
 //
 // A v1beta2 object whose references still have apiVersion instead of apiGroup is refused. Repairing
 // such a manifest rolls nothing by itself, but it also applies any edits that were refused with it.

@@ -1,9 +1,13 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -103,5 +107,14 @@ func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 			outcome := mgmt.Scope.Outcome(o.Reference())
 			return outcome != nil && outcome.UsesServerSideApply()
 		},
+		MayHaveHiddenFields: func(o *model.Object) bool {
+			outcome := mgmt.Scope.Outcome(o.Reference())
+			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields)
+		},
 	}
+}
+
+// mayHaveHiddenFields reports whether a chart renders the object, and inputs that cannot be read may add to it.
+func mayHaveHiddenFields(o target.DeliveredObject) bool {
+	return o.Origin.Template != "" && slices.ContainsFunc(o.Unit.Gaps, func(gap render.Gap) bool { return gap.Extent == render.OnlyFields })
 }
