@@ -1,3 +1,85 @@
 package apiserver
 
-func knownMiss(mode schemaSource, tr trial) (string, bool) { return "unknown", false }
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// miss is a kind of refusal that `check` does not predict.
+type miss struct {
+	// name is the first cell of its row in the manual.
+	name string
+	// foundWithCRDs is true if only the built-in schemas miss it.
+	foundWithCRDs bool
+	matches       func(tr trial) bool
+}
+
+var (
+	sizeLimit       = regexp.MustCompile(`Too long|Too many|Duplicate value|at least \d+ (chars|items|properties)|(Unsupported|Invalid) value: ""`)
+	schemaKeyword   = regexp.MustCompile(`Required value|Unsupported value| in body (should|must be of type (string|integer|boolean|array|object))`)
+	kubernetesType  = regexp.MustCompile(`\.(matchExpressions|nodeRegistration\.taints|extraEnvs)\b`)
+	onceOptional    = regexp.MustCompile(`\.(required|layout|claim|azureAuthenticationConfig|credentialsSecretName|workloadIdentities\.network|azure\.kms): Required value`)
+	absentClass     = regexp.MustCompile(`denied the request.*ClusterClass.* not found`)
+	externalPatches = regexp.MustCompile(`denied the request.*spec\.patches\[0\]\.external`)
+)
+
+var knownMisses = []miss{
+	{name: "An unknown field", matches: func(tr trial) bool {
+		return strings.Contains(tr.Refusal, "strict decoding error: unknown field")
+	}},
+	{name: "An invalid external patch", matches: func(tr trial) bool {
+		return externalPatches.MatchString(tr.Refusal)
+	}},
+	{name: "A ClusterClass that does not exist", matches: func(tr trial) bool {
+		return absentClass.MatchString(tr.Refusal)
+	}},
+	{name: "A template without the labels of its selector", matches: func(tr trial) bool {
+		return tr.Old != nil && tr.Edit == removed && strings.Contains(tr.Refusal, "must match spec.selector")
+	}},
+	{name: "An empty or missing field that a webhook may repair", matches: func(tr trial) bool {
+		gvk := tr.New.GroupVersionKind()
+		mayBeEncoded := tr.Old == nil && crd.HasMutatingWebhook(model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
+		return mayBeEncoded && (tr.Edit == removed || tr.Edit == emptied) && (gvk.Version == "v1beta1" || kubernetesType.MatchString(tr.Field))
+	}},
+	{name: "A field that only some releases require", foundWithCRDs: true, matches: func(tr trial) bool {
+		return tr.New.GroupVersionKind().Version == "v1beta1" && onceOptional.MatchString(tr.Refusal)
+	}},
+	{name: "A limit on size in `v1beta1`", foundWithCRDs: true, matches: func(tr trial) bool {
+		return tr.New.GroupVersionKind().Version == "v1beta1" && sizeLimit.MatchString(tr.Refusal)
+	}},
+	{name: "An invalid value in a HostedCluster", foundWithCRDs: true, matches: func(tr trial) bool {
+		return tr.New.GetKind() == "HostedCluster" && !strings.Contains(tr.Refusal, "Required value")
+	}},
+	{name: "A validation rule or format of a NodePool", foundWithCRDs: true, matches: func(tr trial) bool {
+		return tr.New.GetKind() == "NodePool" && !schemaKeyword.MatchString(tr.Refusal)
+	}},
+}
+
+// knownMiss returns the kind of a refusal that `check` has missed.
+func knownMiss(mode schemaSource, tr trial) (name string, isKnown bool) {
+	for _, m := range knownMisses {
+		if (mode == builtInSchemas || !m.foundWithCRDs) && m.matches(tr) {
+			return m.name, true
+		}
+	}
+	return "not listed", false
+}
+
+func TestManualListsTheKnownMisses(t *testing.T) {
+	page, err := os.ReadFile("../../docs/rollouts.md")
+	require.NoError(t, err)
+	rows := regexp.MustCompile(`(?m)^\| (.+?) \| .+ \| (Found|Missed) \|$`).FindAllStringSubmatch(string(page), -1)
+
+	withCRDs := map[bool]string{true: "Found", false: "Missed"}
+	want := lists.Map(knownMisses, func(m miss) []string { return []string{m.name, withCRDs[m.foundWithCRDs]} })
+	assert.Equal(t, want, lists.Map(rows, func(cells []string) []string { return cells[1:] }))
+}

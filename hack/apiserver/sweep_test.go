@@ -82,6 +82,9 @@ func validObjects(t *testing.T) map[string]*unstructured.Unstructured {
 	return out
 }
 
+// sampledFields keeps a sample within two CPU minutes, which the usual eighth of the fields exceeds.
+const sampledFields = 160
+
 // askServer returns the trials of the fields in the sample.
 func askServer(t *testing.T, crds []*definition, valid map[string]*unstructured.Unstructured) []trial {
 	t.Helper()
@@ -101,7 +104,9 @@ func askServer(t *testing.T, crds []*definition, valid map[string]*unstructured.
 			fields = append(fields, clusterAPIFields(t, c, d, valid[d.Spec.Names.Kind])...)
 		}
 	}
-	fields = sweep.Sample(t, fields, fieldSweep.String)
+	if fields = sweep.Sample(t, fields, fieldSweep.String); !sweep.IsWhole() {
+		fields = fields[:sampledFields]
+	}
 
 	// The Cluster webhook waits two seconds for a missing class, so several fields run at a time.
 	var group errgroup.Group
@@ -252,10 +257,19 @@ func (a answer) refuses(kind string) bool {
 }
 
 // moreSpecificRules explain an invalid field in their own words, and may take the place of admission/refused.
-var moreSpecificRules = regexp.MustCompile(`^(topology/|config/ambiguous-scalar$|pin/nodepool-(invalid-config|release-refused)$)`)
+var moreSpecificRules = regexp.MustCompile(`^(topology/|machinepool/failure-domains$|config/ambiguous-scalar$|pin/nodepool-(invalid-config|release-refused)$)`)
 
 func (a answer) hasMoreSpecificError() bool {
 	return slices.ContainsFunc(a, func(f finding) bool { return moreSpecificRules.MatchString(f.Rule) })
+}
+
+// newerHyperShiftRules matches the refusals that crd.HyperShiftRevision has, and the CRDs of the Go module lack.
+var newerHyperShiftRules = regexp.MustCompile(`^spec\S*\.(clusterID|infraID|generateID|secretEncryption|ovnKubernetesConfig): cannot be removed` +
+	`|^spec\S*\.(allocateNodeCIDRs|restoreSnapshotURL|ovnKubernetesConfig\S*): (is immutable|cannot be removed)` +
+	`|: (restoreSnapshotURL|kms) cannot be added or removed`)
+
+func (a answer) followsNewerHyperShift(tr trial) bool {
+	return tr.New.GetKind() == "HostedCluster" && slices.ContainsFunc(a, func(f finding) bool { return newerHyperShiftRules.MatchString(f.Message) })
 }
 
 func compareAnswers(t *testing.T, mode schemaSource, trials []trial, answers []answer) {
@@ -263,6 +277,8 @@ func compareAnswers(t *testing.T, mode schemaSource, trials []trial, answers []a
 	counts := map[string]int{}
 	for i, tr := range trials {
 		switch ours := answers[i]; {
+		case tr.Refusal == "" && mode == builtInSchemas && ours.followsNewerHyperShift(tr):
+			counts["refused only by a newer HyperShift"]++
 		case tr.Refusal == "" && ours.refuses(tr.New.GetKind()):
 			counts["false refusals"]++
 			t.Errorf("false refusal: %s: %.300s", tr, fmt.Sprint(ours))

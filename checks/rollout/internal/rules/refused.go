@@ -19,7 +19,8 @@ var refused = Rule{Meta: model.Meta{
 		"Without --server-dry-run, `check` validates only the objects that your change adds or edits, and may report a required field that a provider's webhook would fill in. " +
 		"It skips placeholders such as `${NAME}` and `<path:...>`, values that SOPS encrypts, and the CRD's validation rules that cover such values. " +
 		"If an object moves to another API version, `check` also skips the rules that compare a field with its old value. " +
-		"The built-in schemas omit most length limits and some of HyperShift's validation rules, and do not check that a new object has all required fields.",
+		"A required field is not missing if the base lacks it too, or if another field manager owns it. " +
+		"The built-in schemas omit the limits on size in `v1beta1`, and some of HyperShift's validation rules.",
 	Fix:    "Give the refused field a valid value. If the field is immutable, restore it, and put the new value into a template or pool with a new name.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; the CRDs; the sources of the providers",
 	Fails:  sample.Update([]string{sample.ControlPlane{Replicas: 4}.YAML()}, []string{sample.ControlPlane{}.YAML()}),
