@@ -45,6 +45,9 @@ var knownMisses = []miss{
 	{name: "A template without the labels of its selector", matches: func(tr trial) bool {
 		return tr.Old != nil && tr.Edit == removed && strings.Contains(tr.Refusal, "must match spec.selector")
 	}},
+	{name: "A reference that the topology controller also sets", matches: func(tr trial) bool {
+		return tr.New.GetKind() == "Cluster" && strings.Contains(tr.Refusal, "Ref: Forbidden: cannot be removed")
+	}},
 	{name: "An empty or missing field that a webhook may repair", matches: func(tr trial) bool {
 		gvk := tr.New.GroupVersionKind()
 		mayBeEncoded := tr.Old == nil && crd.HasMutatingWebhook(model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})

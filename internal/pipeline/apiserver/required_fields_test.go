@@ -52,7 +52,7 @@ func TestRequiredFields(t *testing.T) {
 		machine  = "clusterName: c, bootstrap: {dataSecretName: b}, infrastructureRef: {apiGroup: example.com, kind: Example, name: a}"
 		twoPools = "topology: {classRef: {name: s}, version: v1.33.1, workers: {machineDeployments: [{class: w, name: db}, {class: w, name: web, replicas: 3}]}}"
 		webSize  = "topology: {workers: {machineDeployments: [{name: web, replicas: 5}]}}"
-		onAWS    = "clusterName: c, management: {upgradeType: Replace}, release: {image: a}, platform: {type: AWS, aws: {%s}}"
+		onAWS    = "clusterName: c, management: {upgradeType: Replace}, release: {image: example.com/release}, platform: {type: AWS, aws: {%s}}"
 	)
 	for _, c := range []struct {
 		name, kind string
