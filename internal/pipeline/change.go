@@ -30,8 +30,8 @@ type Mode struct {
 	IsAlreadyApplied func(*render.Unit) bool
 	// UneditedInputs are the values and sources of HelmReleases that a preflight found unchanged in the cluster.
 	UneditedInputs map[model.Reference]bool
-
-	pruning inventory.Settings
+	// Pruning decides which pruned objects of a cluster or dump matter.
+	Pruning inventory.Settings
 }
 
 // Change is the result of comparing head and base, ready for the rules to evaluate.
@@ -50,6 +50,10 @@ type Change struct {
 	DeletionsUnchecked bool
 	// Repairs are the units that do not build in a base revision, and no longer fail.
 	Repairs []Repair
+	// IntermediateStates compare the base with the states through which the sync can pass. Most changes have none.
+	IntermediateStates []IntermediateState
+	// UnrenderedStates are the units for which such a state could not be rendered here.
+	UnrenderedStates []UnrenderedState
 
 	head, base        *Side
 	comparesRevisions bool
@@ -61,10 +65,6 @@ type Change struct {
 	prerequisites func() prerequisites
 	// oldDefinitionRenders caches renderWithOldDefinition between the rounds of a comparison.
 	oldDefinitionRenders map[string]*render.Unit
-	// intermediateStates compare the base with the states through which the sync can pass.
-	intermediateStates []IntermediateState
-	// unrenderedStates are the units for which such a state could not be rendered here.
-	unrenderedStates []UnrenderedState
 	// baseRef is the git revision of the base, if revisions are compared.
 	baseRef string
 }
@@ -118,7 +118,7 @@ func (c *Change) Problems() []model.Problem {
 
 // finish prepares the objects for the rules, once nothing more has to be rendered.
 func (c *Change) finish() {
-	for _, state := range c.intermediateStates {
+	for _, state := range c.IntermediateStates {
 		state.Change.finish()
 	}
 	c.Stats = c.head.Stats()

@@ -43,6 +43,6 @@ func (c *Change) ClassEdits() []ClassEdit {
 			return m.Name + m.PublicSpec()
 		})...)
 		edited := !o.WhyMayChange.IsZero() || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
-		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange.String(), digest, ClusterName(c, o)}, edited
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange.String(), digest, c.ClusterName(o)}, edited
 	}))
 }

@@ -105,7 +105,7 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 	if err := c.decideOutcomes(options); err != nil {
 		return err
 	}
-	c.intermediateStates, c.unrenderedStates = c.findIntermediateStates(options, singleCluster)
+	c.IntermediateStates, c.UnrenderedStates = c.findIntermediateStates(options, singleCluster)
 	c.finish()
 	return nil
 }
@@ -121,7 +121,7 @@ func (c *Change) withUnitsOfStoredObjects(baseUnits, headUnits []*render.Unit) (
 
 	if len(baseUnits) == 0 { // a preflight inside Flux or Argo CD supplies them itself
 		var err error
-		if observed, err = inventory.Find(headUnits, stored, c.Live, c.pruning); err != nil {
+		if observed, err = inventory.Find(headUnits, stored, c.Live, c.Pruning); err != nil {
 			return nil, nil, err
 		}
 		baseUnits = slices.Clone(observed.Units)
@@ -162,16 +162,9 @@ func mayComeFromManifest(o *model.Object) bool {
 	return isManifest || isPoolOrCluster
 }
 
-// WithPruning adds the settings that decide which pruned objects of a cluster or dump matter. An exported
-// field would become part of the public API.
-func WithPruning(mode Mode, settings inventory.Settings) Mode {
-	mode.pruning = settings
-	return mode
-}
-
 // PrunedUnexamined lists the objects that the change may prune, and whose content is unknown. For a live
 // base, the caller passes the removed objects that it could not examine.
-func PrunedUnexamined(c *Change, unexamined []model.Reference) []model.Reference {
+func (c *Change) PrunedUnexamined(unexamined []model.Reference) []model.Reference {
 	isUnexamined := map[model.Reference]bool{}
 	for _, ref := range slices.Concat(c.undecided, unexamined) {
 		isUnexamined[ref] = true

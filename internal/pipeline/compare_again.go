@@ -10,7 +10,7 @@ import (
 type Rebuild func(*render.Graph) (*render.Graph, error)
 
 // CompareAgain repeats a comparison with rebuilt graphs. It leaves c as it is.
-func CompareAgain(c *Change, rebuild Rebuild) (*Change, error) {
+func (c *Change) CompareAgain(rebuild Rebuild) (*Change, error) {
 	base, err := c.base.rebuilt(rebuild) // its URLs decide which hosts the head may contact
 	if err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func CompareAgain(c *Change, rebuild Rebuild) (*Change, error) {
 }
 
 // RenderHeadAgain renders only the head again, for a caller that must then read more of a live cluster.
-func RenderHeadAgain(c *Change, rebuild Rebuild) (*Side, error) {
+func (c *Change) RenderHeadAgain(rebuild Rebuild) (*Side, error) {
 	head, err := c.head.rebuilt(rebuild)
 	if err != nil {
 		return nil, err

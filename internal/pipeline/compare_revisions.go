@@ -45,7 +45,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		}
 
 		// On its way to the head, a unit may sync with only some of its new inputs.
-		c.intermediateStates, c.unrenderedStates = c.findIntermediateStates(options, singleCluster)
+		c.IntermediateStates, c.UnrenderedStates = c.findIntermediateStates(options, singleCluster)
 		needed := c.unitsNeededByIntermediateStates()
 		if len(needed) == 0 {
 			break

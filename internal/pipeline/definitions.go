@@ -15,7 +15,7 @@ import (
 // EditedDefinition returns the old and new version of a CRD or Crossplane XRD whose schema may differ. An
 // edited default there can change objects whose own manifests stay the same. For any other object, ok is
 // false.
-func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object, ok bool) {
+func (c *Change) EditedDefinition(o *apply.Outcome) (before, after *model.Object, ok bool) {
 	if len(o.RenderedInBase) == 0 || len(o.RenderedInHead) == 0 {
 		return nil, nil, false
 	}

@@ -32,7 +32,7 @@ func AssignFindings(findings []*model.Finding, scopes ...*Scope) {
 		for _, o := range s.orderedOutcomes {
 			name := objectName{o.Kind, o.Namespace, o.Name}
 			if len(unassigned[name]) > 0 && (len(scopes) == 1 || s.isInReport(o)) {
-				places[name] = append(places[name], place{s.Folder, ClusterName(s.change, o)})
+				places[name] = append(places[name], place{s.Folder, s.change.ClusterName(o)})
 			}
 		}
 	}
@@ -49,7 +49,7 @@ func AssignFindings(findings []*model.Finding, scopes ...*Scope) {
 
 // ClusterName returns the name that Identities gives to the management cluster of an object. It is empty
 // if the outcome is nil, or stands for the objects of several clusters.
-func ClusterName(c *Change, o *apply.Outcome) string {
+func (c *Change) ClusterName(o *apply.Outcome) string {
 	if o == nil || isMerged(o) {
 		return ""
 	}

@@ -13,7 +13,7 @@ import (
 // Identities lists the objects of a change with their management clusters. Suppressions and baselines need
 // that, so that one for the pool workers in test does not match the pool workers in prod. The list is empty
 // for input that needed no rendering, which is for one cluster.
-func Identities(c *Change) []identity.Object {
+func (c *Change) Identities() []identity.Object {
 	objects := c.definitionsWithSameNames()
 	isListed := map[model.Reference]bool{}
 	for _, o := range objects {

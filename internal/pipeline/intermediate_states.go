@@ -30,13 +30,6 @@ type IntermediateState struct {
 // intermediateOutputs maps a unit of the head to the same unit with some inputs of the base.
 type intermediateOutputs map[*render.Unit]*render.Unit
 
-// IntermediateStates lists the intermediate states of a change. Most changes have none. It is no method, because
-// the public API reaches Change.
-func IntermediateStates(c *Change) []IntermediateState { return c.intermediateStates }
-
-// UnrenderedStates lists the units that may pass through a state which IntermediateStates lacks.
-func UnrenderedStates(c *Change) []UnrenderedState { return c.unrenderedStates }
-
 // findIntermediateStates compares the base with every state of every unit. It must be called once the changed units
 // are rendered.
 func (c *Change) findIntermediateStates(options apply.Options, singleCluster bool) (states []IntermediateState, unrendered []UnrenderedState) {
@@ -100,11 +93,11 @@ func withOutputs(head []*target.Unit, outputs intermediateOutputs) (units []*ren
 // unitsNeededByIntermediateStates lists the pending units that their verdicts depend on, such as the one with
 // the ClusterClass of a Cluster that changes only in an intermediate state.
 func (c *Change) unitsNeededByIntermediateStates() []*render.Unit {
-	return lists.FlatMap(c.intermediateStates, func(state IntermediateState) []*render.Unit { return state.Change.unitsToRenderNext() })
+	return lists.FlatMap(c.IntermediateStates, func(state IntermediateState) []*render.Unit { return state.Change.unitsToRenderNext() })
 }
 
 func (c *Change) isAffectedInIntermediateState(ref model.Reference) bool {
-	return slices.ContainsFunc(c.intermediateStates, func(state IntermediateState) bool {
+	return slices.ContainsFunc(c.IntermediateStates, func(state IntermediateState) bool {
 		return slices.ContainsFunc(state.Change.Scopes, func(s *Scope) bool { return s.affected[ref] })
 	})
 }

@@ -10,7 +10,7 @@ import (
 
 // RenderSkipped returns the objects of some unchanged units of the head that ChangedOnly has left pending.
 // They do not become part of the comparison.
-func RenderSkipped(c *Change, pending []*target.Unit) ([]target.DeliveredObject, error) {
+func (c *Change) RenderSkipped(pending []*target.Unit) ([]target.DeliveredObject, error) {
 	if len(pending) == 0 {
 		return nil, nil
 	}

@@ -14,10 +14,10 @@ import (
 // With --unrelated, a user claims that a remote chart or source has no pools, so the first comparison does
 // not download it. If the change edits such a unit, as by raising the chart version of a HelmRelease, the
 // caller can test the claim: ChangedSkippedUnits finds those units, and CompareAgain with Downloading
-// uses their charts. They are not methods, because those would become part of the public API.
+// uses their charts.
 
 // ChangedSkippedUnits lists the units of head and base that were not downloaded, and whose output may change.
-func ChangedSkippedUnits(c *Change) []*render.Unit {
+func (c *Change) ChangedSkippedUnits() []*render.Unit {
 	renderedRepositories := c.head.Graphs
 	if !c.HasBase() || len(renderedRepositories) == 0 {
 		return nil

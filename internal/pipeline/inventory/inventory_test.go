@@ -139,10 +139,10 @@ func TestPrunedObjectsThatADumpLacksAreNamed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dump := pipelinetest.Side(t, "-- dump.yaml --\n"+storedKustomization(c.prune, c.entry))
-			mode := pipeline.WithPruning(pipeline.Mode{}, inventory.Settings{MachineKinds: []kinds.Link{{Group: inHouse.Group, Kind: inHouse.Kind}}})
+			mode := pipeline.Mode{Pruning: inventory.Settings{MachineKinds: []kinds.Link{{Group: inHouse.Group, Kind: inHouse.Kind}}}}
 			change, err := pipeline.Compare(pipelinetest.Side(t, flux(c.prune)+c.file), dump, mode)
 			require.NoError(t, err)
-			assert.Len(t, pipeline.PrunedUnexamined(change, nil), c.wantNamed)
+			assert.Len(t, change.PrunedUnexamined(nil), c.wantNamed)
 			assert.Empty(t, change.Scopes[0].Deleted())
 		})
 	}

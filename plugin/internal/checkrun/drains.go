@@ -56,7 +56,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 		return coverage.Result{}, err
 	}
 
-	evaluate.AddPredictions(evaluation, result.Findings)
+	evaluation.AddPredictions(result.Findings)
 	doc.Merge(model.Result{Findings: result.Findings})
 	doc.AddNotes(result.Drainable)
 	doc.AddNotes(result.Undrained) // pools whose machines are deleted without a drain

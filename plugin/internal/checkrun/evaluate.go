@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -40,12 +39,12 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	options.Limits = req.Policy.options.Limits
 	options.GateScaleDown = req.Policy.options.GateScaleDown
 	options.MissingEvidence = c.missingInput
-	options.PrunedOrEmptiedUnread = slices.Concat(pipeline.PrunedUnexamined(c.change, c.unexamined), c.unreadWrappers)
+	options.PrunedOrEmptiedUnread = slices.Concat(c.change.PrunedUnexamined(c.unexamined), c.unreadWrappers)
 	result, err := evaluate.Run(c.change, options)
 	if err != nil {
 		return nil, err
 	}
 	result.Notes = append(result.Notes, server.notes(ctx)...)
-	evaluate.AddSchemaNotes(result, server.schemaNotes())
+	result.SchemaNotes = server.schemaNotes()
 	return result, nil
 }

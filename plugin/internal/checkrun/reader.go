@@ -101,14 +101,14 @@ func (r reader) sourceOptions() source.Options {
 }
 
 func (r reader) compareOptions() pipeline.Mode {
-	mode := pipeline.Mode{
+	return pipeline.Mode{
 		Prune:              r.Input.Prune,
 		ChangedOnly:        r.changedOnly(),
 		OnlySelected:       !r.Affected,
 		KustomizeFlagGiven: r.Input.Files.Kustomize != "",
 		IsNamedFile:        r.isNamedFile,
+		Pruning:            r.pruningSettings(),
 	}
-	return pipeline.WithPruning(mode, r.pruningSettings())
 }
 
 func (r reader) pruningSettings() inventory.Settings {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -50,7 +49,7 @@ func addNotesAt(doc *report.Check, place placement.Place, series []string) {
 
 // prunedObjectNotes names each object that may be pruned from a cluster or dump, and whose content is unknown.
 func prunedObjectNotes(c *comparison) []model.NotEvaluated {
-	return lists.Map(pipeline.PrunedUnexamined(c.change, c.unexamined), func(ref model.Reference) model.NotEvaluated {
+	return lists.Map(c.change.PrunedUnexamined(c.unexamined), func(ref model.Reference) model.NotEvaluated {
 		how := "check the change with --base-ref"
 		switch {
 		case ref.GroupKind == manifest.Secret: // It is never read from a cluster, and belongs in no dump.

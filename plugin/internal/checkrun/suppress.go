@@ -63,7 +63,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 
 // allSuppressions collects the objects and comments that may suppress a finding, those of the head first.
 func (req *Request) allSuppressions(change *pipeline.Change, extra extraChecks) suppression.RunInputs {
-	suppressible := suppression.RunInputs{Clock: req.Now, Identities: pipeline.Identities(change), Covers: req.Selects}
+	suppressible := suppression.RunInputs{Clock: req.Now, Identities: change.Identities(), Covers: req.Selects}
 	for _, s := range change.Scopes {
 		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
 	}

@@ -118,7 +118,7 @@ func (a attempt) isApproved(unrendered evaluate.Gap) bool {
 }
 
 func (a attempt) skippedUnits() []*render.Unit {
-	return pipeline.ChangedSkippedUnits(a.comparison.change)
+	return a.comparison.change.ChangedSkippedUnits()
 }
 
 // tryUnits evaluates the change with downloads for the given units. A downloaded chart may itself render
@@ -157,14 +157,14 @@ func (r reader) tryUnits(ctx context.Context, withNone attempt, ids []render.ID)
 // is the live cluster, that is read again too, for the objects that the units add.
 func (c *comparison) repeat(rebuild pipeline.Rebuild) (*comparison, error) {
 	if c.compareWithCluster != nil {
-		head, err := pipeline.RenderHeadAgain(c.change, rebuild)
+		head, err := c.change.RenderHeadAgain(rebuild)
 		if err != nil {
 			return nil, err
 		}
 		return c.compareWithCluster(head)
 	}
 
-	change, err := pipeline.CompareAgain(c.change, rebuild)
+	change, err := c.change.CompareAgain(rebuild)
 	second := *c
 	second.change = change
 	return &second, err

@@ -298,7 +298,7 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 		return nil, err
 	}
 	run := &gateRun{Request: req, ledger: result.Ledger, managementClusters: result.Evaluation.Gate.Targets}
-	run.predictions, run.namedRules = evaluate.Predictions(result.Evaluation), namedRules
+	run.predictions, run.namedRules = result.Evaluation.Predictions, namedRules
 	run.applicationDirs = applicationDirs(run, result.Change)
 	run.releases, err = findNamedReleases(ctx, req, result, o.subjectNames(run))
 	run.report = run.releases.whole.Report

@@ -15,10 +15,6 @@ import (
 // downgrade is refused, so nothing rolls. But `approve topology/version-downgrade` accepts that error, and
 // also approves the deletion of the pool. This file finds such effects for the report that offers the command.
 
-// IfAccepted returns the further verdicts and unevaluated changes that follow if the user accepts the errors.
-// They decide nothing. It returns nil if there are none.
-func IfAccepted(r *Result) *Result { return r.ifAccepted }
-
 // OffersToAcceptRefusal reports whether a finding is a refusal whose advice ends with the command that accepts it.
 func OffersToAcceptRefusal(f model.Finding) bool {
 	isCommand := func(r model.Remedy) bool { return r.Kind == model.RemedyCommand }

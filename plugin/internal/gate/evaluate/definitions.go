@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -95,7 +94,7 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 		return nil
 	}
 
-	before, after, edited := pipeline.EditedDefinition(d.mgmt.Change, d.outcome)
+	before, after, edited := d.mgmt.Change.EditedDefinition(d.outcome)
 	if !edited {
 		return nil
 	}

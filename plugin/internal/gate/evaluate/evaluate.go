@@ -96,16 +96,16 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Changes:            changes,
 		Gaps:               gaps,
 		MissingEvidence:    rules.NotEvaluated(missing),
-		predictions:        predictions,
-		ifAccepted:         ifAccepted,
+		Predictions:        predictions,
+		IfAccepted:         ifAccepted,
 		Files:              counts,
-		refusedReads:       refusedReads(first.Base, options.MissingEvidence),
+		RefusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
 	for _, evaluated := range mgmtResults {
 		result.acceptors = append(result.acceptors, evaluated.acceptor)
 		result.Notes = append(result.Notes, evaluated.remarks.Notes...)
-		result.unprunedNotes = append(result.unprunedNotes, evaluated.remarks.UnprunedNotes...)
+		result.UnprunedNotes = append(result.UnprunedNotes, evaluated.remarks.UnprunedNotes...)
 		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
 		reportedForThisCluster := lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.Scope.Reports)

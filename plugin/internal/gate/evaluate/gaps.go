@@ -117,7 +117,7 @@ func (f *gapFinder) collectFromBase() {
 // collectFromIntermediateStates adds the states between base and head that could not be rendered. It runs last, so
 // that a unit which fails the gate anyway keeps its one approval.
 func (f *gapFinder) collectFromIntermediateStates() {
-	for _, state := range pipeline.UnrenderedStates(f.change) {
+	for _, state := range f.change.UnrenderedStates {
 		u := state.Unit
 		gap := render.Gap{
 			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: state.Gap.Bounds, Excluded: u.Excluded || state.Gap.Excluded,

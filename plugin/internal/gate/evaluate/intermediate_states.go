@@ -24,7 +24,7 @@ import (
 // evaluateIntermediateStates lists the pools that may lose machines in an intermediate state.
 func evaluateIntermediateStates(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]intermediateVerdict, error) {
 	var out []intermediateVerdict
-	for _, state := range pipeline.IntermediateStates(change) {
+	for _, state := range change.IntermediateStates {
 		kapp := newKapp(state.Change)
 		for _, scope := range state.Change.Scopes { // one for each management cluster
 			in, err := prepare(state.Change, scope, kapp, options)

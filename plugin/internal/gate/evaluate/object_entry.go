@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -31,7 +30,7 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.Folder, Position: c.position(), object: o}
-	out.managementCluster = pipeline.ClusterName(mgmt.Change, mgmt.Scope.Outcome(o.Reference()))
+	out.managementCluster = mgmt.Change.ClusterName(mgmt.Scope.Outcome(o.Reference()))
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
 	}

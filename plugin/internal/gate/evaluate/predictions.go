@@ -25,14 +25,11 @@ type Prediction struct {
 	Approval gate.Approval
 }
 
-// Predictions lists the predictions about a change, approved or not.
-func Predictions(r *Result) []Prediction { return r.predictions }
-
 // AddPredictions looks up the approvals of findings that were made from the final verdicts, as those about
 // drains are. It edits the findings in place.
-func AddPredictions(r *Result, findings []model.Finding) {
+func (r *Result) AddPredictions(findings []model.Finding) {
 	for _, a := range r.acceptors {
-		r.predictions = append(r.predictions, a.settle(lists.Filter(pointersTo(findings), a.isAboutOwnObject))...)
+		r.Predictions = append(r.Predictions, a.settle(lists.Filter(pointersTo(findings), a.isAboutOwnObject))...)
 	}
 }
 

@@ -23,24 +23,17 @@ type Result struct {
 	// Objects counts the objects that were evaluated.
 	Objects int
 	Gate    GateResult
+	// SchemaNotes name the objects that could not be validated for lack of a schema.
+	SchemaNotes []string
+	// UnprunedNotes are those of the Notes that say what to do about a pool that Argo CD leaves running.
+	UnprunedNotes []string
+	// RefusedReads are the kinds that the live cluster refused to show.
+	RefusedReads []model.Problem
+	// Predictions are those about the change, approved or not.
+	Predictions []Prediction
+	// IfAccepted has the further verdicts and unevaluated changes that follow if the user accepts the errors.
+	// They decide nothing. It is nil if there are none.
+	IfAccepted *Result
 
-	schemaNotes   []string
-	unprunedNotes []string
-	refusedReads  []model.Problem
-	predictions   []Prediction
-	ifAccepted    *Result
-	acceptors     []*acceptor
+	acceptors []*acceptor
 }
-
-// AddSchemaNotes adds notes about objects that could not be validated for lack of a schema. It is no
-// method, because the public API reaches Result.
-func AddSchemaNotes(r *Result, notes []string) { r.schemaNotes = append(r.schemaNotes, notes...) }
-
-// SchemaNotes returns what AddSchemaNotes has added.
-func SchemaNotes(r *Result) []string { return r.schemaNotes }
-
-// UnprunedNotes returns the Notes that say what to do about a pool that Argo CD leaves running.
-func UnprunedNotes(r *Result) []string { return r.unprunedNotes }
-
-// RefusedReads lists the kinds that the live cluster refused to show.
-func RefusedReads(r *Result) []model.Problem { return r.refusedReads }

@@ -64,7 +64,7 @@ func newSubjectIndex(change *pipeline.Change, waiting []approval.Entry, isReleva
 	skipped := lists.Filter(target.DeliveredUnits(change.Units.Head), func(u *target.Unit) bool {
 		return u.Pending && u.Content.Has(manifest.Clusters|manifest.Machines) && isRelevant(syncOfHeadUnit(u)) && u.MayName(missingClusters)
 	})
-	unchanged, err := pipeline.RenderSkipped(change, skipped)
+	unchanged, err := change.RenderSkipped(skipped)
 	for _, o := range unchanged {
 		x.head.add(o)
 		x.base.add(o)

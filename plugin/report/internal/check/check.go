@@ -95,18 +95,18 @@ func Of(profile string, r *evaluate.Result) *Check {
 		hasApprovedUnits:    len(r.Gate.ApprovedUnits) > 0,
 		windowStarts:        r.Gate.Windows,
 		deletionsUnchecked:  r.DeletionsUnchecked,
-		refusedReads:        evaluate.RefusedReads(r),
+		refusedReads:        r.RefusedReads,
 		onlyInBase:          len(r.OnlyInBase),
 		breaksBuild:         breaksBuild(r),
 		hasUnrenderablePart: slices.ContainsFunc(r.Gaps, isUnrenderable),
 		decided:             true,
 	}
 	d.setVerdicts(&r.Verdicts)
-	if further := evaluate.IfAccepted(r); further != nil {
+	if further := r.IfAccepted; further != nil {
 		d.setIfAccepted(further)
 	}
-	d.addSeries(r.Notes, evaluate.UnprunedNotes(r))
-	d.addSchemaNotes(evaluate.SchemaNotes(r))
+	d.addSeries(r.Notes, r.UnprunedNotes)
+	d.addSchemaNotes(r.SchemaNotes)
 
 	if f := r.Files; f != nil {
 		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}

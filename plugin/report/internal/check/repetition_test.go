@@ -86,7 +86,7 @@ func TestOnlyPassingAndWideReportsNameMissingSchemas(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			var result evaluate.Result
 			result.Findings = test.findings
-			evaluate.AddSchemaNotes(&result, []string{note})
+			result.SchemaNotes = []string{note}
 			d := check.Of("", &result)
 			d.Seal()
 
