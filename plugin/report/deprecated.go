@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // Reporter writes a document in one format.

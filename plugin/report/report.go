@@ -13,11 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/ci"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/html"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/lint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/printer"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/html"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/printer"
 )
 
 // Format is a named way to write a document.

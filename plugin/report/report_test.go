@@ -13,8 +13,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/reporttest"
 )
 
 func render(t *testing.T, format string, d Document, c Context) []byte {

@@ -76,8 +76,8 @@ var (
 
 // Remarks that have no id.
 var (
-	Verdict            = from("plugin/report/internal/document", "Verdict:")
-	DeletionsUnchecked = from("plugin/report/internal/check", "deletions were not checked")
+	Verdict            = from("plugin/internal/report/document", "Verdict:")
+	DeletionsUnchecked = from("plugin/internal/report/check", "deletions were not checked")
 	CanDrain           = from("plugin/internal/gate/drain", "can drain")
 	CompletionCurrent  = from("plugin/internal/cmd/completion", "is up to date")
 	CommitUnchecked    = from("gitops/ci/comment.sh", "could not check this commit")

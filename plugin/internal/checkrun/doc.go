@@ -8,7 +8,7 @@
 //  2. pipeline/target pairs their objects within each management cluster.
 //  3. pipeline/apply decides what Flux or Argo CD does with each, such as deleting it.
 //  4. gate/evaluate gives each pool its verdict (deletions: internal/delivered), and applies the limits.
-//  5. report/internal/check words the verdict line.
+//  5. report/check words the verdict line.
 //
 // # Reading the input
 //

@@ -1,0 +1,135 @@
+package check
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+)
+
+// Step is a paragraph of the section "Next". A command to copy, or a numbered list of edits, may follow its text.
+type Step struct {
+	Text, Command string
+	Edits         []string
+}
+
+// NextSteps returns what the user should do: the safe remedy of whatever blocks the change, then the planned
+// edits, and the approval last.
+func NextSteps(d *Check, style display.Style) []Step {
+	v := VerdictOf(d)
+	var texts []string
+	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
+		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
+		texts = append(texts, "First resolve "+display.Some(rules, shownExamples)+", because approving the rollout is not enough.")
+	}
+	texts = append(texts, display.Sentence(v.unknown.refusedReads.remedy()))
+	texts = slices.Concat(texts, d.remedySteps(style), d.noteSteps(style), d.manualSteps(style))
+	if d.isIncomplete() {
+		texts = append(texts, "Supply the input of each check that was not evaluated, because requireComplete or --require-complete fails the run without it.")
+	}
+	steps := lists.FilterMap(texts, func(text string) (Step, bool) { return Step{Text: text}, text != "" })
+	return slices.Concat(steps, d.editSteps(style), d.approvalSteps())
+}
+
+func (d *Check) approvalSteps() []Step {
+	var steps []Step
+	for i, command := range d.Approve {
+		text := "Or run this, to approve exactly the changes that this report lists:"
+		if i == 0 {
+			text = d.approvalOffer() + " run this with your reason, and commit the files that it writes:"
+		}
+		steps = append(steps, Step{Text: text, Command: command})
+	}
+	return steps
+}
+
+// approvalOffer names the worst that an approval accepts.
+func (d *Check) approvalOffer() string {
+	v, hasOwnStep := VerdictOf(d), d.hasOwnStep()
+	// If a pool certainly rolls, only a note says that it may be deleted too.
+	mayDelete := slices.ContainsFunc(d.NotEvaluated(), func(n model.NotEvaluated) bool { return n.ID == possibleDeletionNoteID && hasOwnStep(n) })
+	revert, isUnknown := "", false
+	for _, f := range lists.Filter(d.Findings(), d.isResolvedByApproval) {
+		switch {
+		case hasRemedy(f, model.RemedyRevert), v.unprunedObjects.has(f.Object):
+			revert = "If you do not intend this, revert the change. "
+		case hasRemedy(f, model.RemedyKeepPool):
+			mayDelete = true
+		default:
+			isUnknown = true
+		}
+	}
+
+	switch {
+	case mayDelete:
+		return revert + "Only if you accept that the sync may delete the machines,"
+	case slices.ContainsFunc(v.Impact[Deleted], func(r rollout.Rollout) bool { return r.Allowed == "" }):
+		return revert + "To approve it, including the deletion of machines,"
+	case isUnknown:
+		return revert + "If you have reviewed the change, and accept its unknown effect on machines,"
+	}
+	return revert + "To approve it,"
+}
+
+// editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the
+// findings have them all.
+func (d *Check) editSteps(style display.Style) []Step {
+	var steps []Step
+	for _, c := range d.Clusters {
+		if !slices.ContainsFunc(c.nextEdits(), func(edit string) bool { return !d.advises(edit) }) {
+			continue
+		}
+		if len(steps) == shownExamples && style.Limit > 0 && !style.Wide {
+			return append(steps, Step{Text: "--limit 0 lists the edits for the other Clusters."})
+		}
+		name := display.JoinNonEmpty(" in ", document.About(c.New.Ref(), ""), c.Folder)
+		steps = append(steps, Step{Text: "What to do instead for " + name + ", in this order:", Edits: c.nextEdits()})
+	}
+	return steps
+}
+
+// advises reports whether an edit, such as "fix pin/downgrade: pin the pool to a newer version", ends in a
+// whole fix or remedy of a finding.
+func (d *Check) advises(edit string) bool {
+	endsIn := func(r model.Remedy) bool { return r.Text != "" && strings.HasSuffix(edit, r.Text) }
+	for i := range d.Result.Findings {
+		f := &d.Result.Findings[i]
+		if f.Fix != nil && f.Suppressed == nil && (endsIn(model.Remedy{Text: f.Fix.Description}) || slices.ContainsFunc(f.Fix.Remedies, endsIn)) {
+			return true
+		}
+	}
+	return false
+}
+
+// Guide returns the address of the help page if the gate blocks the change, or else "".
+func (v *Verdict) Guide() string {
+	if v.run.status != statusBlocked || v.run.failureWaived {
+		return ""
+	}
+	return project.FileURL("docs/guides/blocked.md")
+}
+
+func writeNext(p *display.Page, d *Check) {
+	steps := NextSteps(d, p.Style)
+	if guide := VerdictOf(d).Guide(); guide != "" {
+		steps = append(steps, Step{Text: "Help: " + guide})
+	}
+	if len(steps) > 0 {
+		p.Heading("Next")
+	}
+	for _, step := range steps {
+		p.Line(p.Wrap(display.Clean(step.Text), "  ", "  "))
+		for i, edit := range step.Edits {
+			p.Line(p.Wrap(display.Clean(edit), "    "+strconv.Itoa(i+1)+". ", "       "))
+		}
+		if step.Command != "" {
+			p.Line("    " + p.Cyan(display.Clean(step.Command))) // A wrapped command could not be pasted.
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package check
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+)
+
+// admissionRefusals are the objects whose change the API server or an admission webhook would reject.
+type admissionRefusals struct {
+	clusters int
+	// otherObjects are neither those Clusters nor their refused pools.
+	otherObjects []model.ObjectRef
+}
+
+// admissionRefusals counts each refusal once. The same one may be recorded on a Cluster, on each of its
+// pools, and in a finding.
+func (d *Check) admissionRefusals(refusedPools []rollout.Rollout) admissionRefusals {
+	clusterNames := map[string]bool{}
+	counted := map[model.ObjectRef]bool{}
+	for _, r := range refusedPools {
+		clusterNames[OwnerName(r)] = true
+		counted[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
+		counted[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+	}
+	for _, c := range d.Clusters {
+		if c.isRefusedByAdmission() {
+			anyOfItsPools := rollout.Rollout{Namespace: c.New.Namespace, Cluster: c.New.Name, Folder: c.Folder}
+			clusterNames[OwnerName(anyOfItsPools)] = true
+			counted[model.ObjectRef{Kind: "Cluster", Namespace: c.New.Namespace, Name: c.New.Name}] = true
+		}
+	}
+
+	refused := admissionRefusals{clusters: len(clusterNames)}
+	for _, f := range d.Findings() {
+		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
+			continue
+		}
+		if object := objectKey(f.Object); !counted[object] {
+			counted[object] = true
+			refused.otherObjects = append(refused.otherObjects, object)
+		}
+	}
+	return refused
+}
+
+// String returns the clause for the verdict, or "" if nothing is refused.
+func (r admissionRefusals) String() string {
+	clusters := ""
+	if r.clusters > 0 {
+		clusters = display.Count(r.clusters, "Cluster")
+	}
+	objects := display.SomeOf(r.otherObjects, 1, func(o model.ObjectRef) string { return document.About(&o, "") })
+	if clusters == "" && objects == "" {
+		return ""
+	}
+	return "the change would be refused for " + display.JoinNonEmpty(" and ", clusters, objects)
+}

@@ -1,0 +1,206 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+)
+
+// Section is a paragraph about the pools that have the same outcome and cause, in any Cluster. It has a
+// title and labelled facts:
+//
+//	Replaced: 3 machines in 1 pool
+//	  cause: spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
+//	  where: prod/shop: web (3)
+type Section struct {
+	heading string
+	Pools   []rollout.Rollout
+	pending pendingApprovals
+	// omittedCauses is set if the section stands for that many sections, for which the report has no room.
+	omittedCauses int
+	// isScaleDown is true for the section about the pools whose lower size needs an approval.
+	isScaleDown bool
+}
+
+// Title says what happens to how many machines.
+func (s Section) Title() string {
+	if s.isScaleDown {
+		return "Scale-down: " + PoolCountText(s.Pools)
+	}
+	if s.omittedCauses > 0 {
+		return s.heading + " for " + display.Count(s.omittedCauses, "more cause") + ": " + MachinesAndPoolsText(s.Pools) + " (--limit 0 lists all)"
+	}
+	if AnswerOf(s.Pools[0]) == rollout.Refused { // The number of machines may be the very edit that is refused.
+		return "Unchanged, because the change is refused: " + PoolCountText(s.Pools)
+	}
+	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
+}
+
+// Fact is a line of a section. The state of an approval has no label, and may have a tag.
+type Fact struct {
+	Label, Text string
+	Tag         Tag
+	// Edits and Position are what Text quotes, for a format that shows fields, values and files as code.
+	Edits    []wording.Edit
+	Position model.Position
+}
+
+// newFact returns a line that ends with a position, if that is known.
+func newFact(c document.Context, text string, at model.Position, causes ...rollout.Cause) Fact {
+	at.File = document.Relative(c, at.File)
+	edits := lists.Map(causes, func(cause rollout.Cause) wording.Edit {
+		return wording.Edit{Path: cmp.Or(cause.Field, cause.Path), From: cause.From, To: cause.To}
+	})
+	return Fact{Text: text + document.PlaceSuffix(at), Edits: edits, Position: at}
+}
+
+// String returns the line without its label.
+func (f Fact) String() string { return f.Text + f.Tag.Suffix() }
+
+// shownExamples is how many different values of a fact are shown.
+const shownExamples = 3
+
+// Facts returns the lines of a section: the edits, their effect on the machine templates, the pools, and
+// their approvals.
+func (s Section) Facts(c document.Context) []Fact {
+	limit := min(c.Style.Limit, shownExamples)
+	var facts []Fact
+	where := s.poolNamesText(c.Style.Limit)
+	switch {
+	case s.isScaleDown:
+		where = strings.Join(display.FirstFew(lists.Map(s.Pools, func(r rollout.Rollout) string {
+			return nameWithReduction(r) + relativePlaceSuffix(c, r.GatedScaleDown.Position)
+		}), c.Style.Limit), "; ")
+	case s.omittedCauses == 0:
+		trace := s.traceCauses(c)
+		facts = slices.Concat(
+			firstFacts("cause", trace.edits, limit),
+			firstFacts("through", trace.carriers, limit),
+			firstFacts("template", effectExamples(trace.effects), limit),
+		)
+		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
+			facts = append(facts, Fact{Label: "source", Text: places})
+		}
+	}
+	return slices.Concat(facts, []Fact{{Label: "where", Text: where}}, s.approvalFacts(limit))
+}
+
+func firstFacts(label string, facts []Fact, limit int) []Fact {
+	byText := map[string]Fact{}
+	for _, f := range facts {
+		byText[f.Text] = f
+	}
+	return lists.Map(display.FirstFew(lists.Distinct(lists.Map(facts, Fact.String)), limit), func(text string) Fact {
+		f := byText[text] // The line that counts the others has only its text.
+		f.Label, f.Text = label, text
+		return f
+	})
+}
+
+// causeTrace follows a change from the user's files to the machines. Its lists have duplicates.
+type causeTrace struct {
+	// edits are what the user changed, such as the value of a Cluster's variable.
+	edits []Fact
+	// carriers are the ClusterClass variables, patches and templates that pass the edits on.
+	carriers []Fact
+	// effects are what then differs in the machine templates.
+	effects []templateEffect
+}
+
+func (s Section) traceCauses(c document.Context) causeTrace {
+	var trace causeTrace
+	for _, r := range s.Pools {
+		hasEditedFields := len(r.Because) > 0
+		if isNodePool(r) && hasEditedFields { // Its summary already names the edits and their effect.
+			trace.edits = append(trace.edits, newFact(c, r.Summary(), r.Because[0].Position, r.Because...))
+			continue
+		}
+		if !hasEditedFields && r.Why != "" { // such as "HelmRelease prod/batch is removed"
+			trace.edits = append(trace.edits, newFact(c, r.Why, s.pending.positionOf(r)))
+		}
+
+		for _, edit := range r.Edits() {
+			text, carrier := describeCause(r, edit)
+			trace.edits = append(trace.edits, newFact(c, text, edit.Position, edit))
+
+			carrierRepeatsText := isEditOfViaTemplate(edit)
+			if carrier != "" && (c.Style.Wide || !carrierRepeatsText) {
+				trace.carriers = append(trace.carriers, Fact{Text: carrier})
+			}
+		}
+
+		// If an edit points the pool to another template, its effect is how the two templates differ.
+		for _, difference := range templateDifferences(r) {
+			text, templateName := describeCause(r, difference)
+			fact := newFact(c, templateName+" "+text, difference.Position, difference)
+			trace.effects = append(trace.effects, templateEffect{field: difference.Path, fact: fact})
+		}
+		trace.effects = append(trace.effects, templateEffects(r, r.Edits())...)
+	}
+	return trace
+}
+
+// templateEffect is a changed field of a machine template.
+type templateEffect struct {
+	field string
+	fact  Fact
+}
+
+// templateEffects returns the changes in the templates that a Cluster's topology generates for the pool. An edit
+// of a ClusterClass's template is its own effect, and is left out if the report shows that edit.
+func templateEffects(r rollout.Rollout, shownEdits []rollout.Cause) []templateEffect {
+	return lists.FilterMap(r.TemplateChanges, func(c rollout.TemplateChange) (templateEffect, bool) {
+		isShown := slices.ContainsFunc(shownEdits, func(edit rollout.Cause) bool {
+			return (edit.Path == c.Path || edit.Field == c.Path) && edit.From == c.From && edit.To == c.To
+		})
+		fact := Fact{Text: c.String(), Edits: []wording.Edit{{Path: c.Path, From: c.From, To: c.To}}}
+		return templateEffect{field: c.Kind + c.Path, fact: fact}, !isShown
+	})
+}
+
+// effectExamples returns one example for each changed field.
+func effectExamples(effects []templateEffect) []Fact {
+	return lists.Map(lists.GroupBy(effects, func(e templateEffect) string { return e.field }), func(same []templateEffect) Fact {
+		example := same[0].fact
+		if variants := lists.Distinct(lists.Map(same, func(e templateEffect) string { return e.fact.Text })); len(variants) > 1 {
+			example.Text += " (one of " + display.Count(len(variants), "variant") + ")"
+		}
+		return example
+	})
+}
+
+// approvalFacts says which pools have or need an approval. Each tag is shown, however many states there are.
+func (s Section) approvalFacts(limit int) []Fact {
+	states := s.pending.states(s.Pools, func(some []rollout.Rollout) string { return display.SomeOf(some, limit, fullName) })
+	return lists.FlatMap(lists.GroupBy(states, func(f Fact) Tag { return f.Tag }), func(same []Fact) []Fact {
+		texts := display.FirstFew(lists.Map(same, func(f Fact) string { return f.Text }), limit)
+		return lists.Map(texts, func(text string) Fact { return Fact{Text: text, Tag: same[0].Tag} })
+	})
+}
+
+// OmitsNames reports whether Facts names only some of the pools.
+func (s Section) OmitsNames(limit int) bool { return s.poolNamesText(limit) != s.poolNamesText(0) }
+
+// poolNamesText names the pools by Cluster. If there are many, it names only the Clusters.
+func (s Section) poolNamesText(limit int) string {
+	byCluster := lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
+		switch r := pools[0]; {
+		case len(pools) == 1 && (r.Cluster == "" || r.IsCluster()):
+			return r.Kind + " " + display.JoinNonEmpty(" in ", r.Namespace+"/"+r.Label()+poolNotesSuffix(r), r.Folder)
+		case len(s.Pools) > maxListed && limit > 0:
+			return OwnerName(r) + " (" + machineCountText(pools) + ")"
+		default:
+			return OwnerName(r) + ": " + strings.Join(lists.Map(pools, labelWithSize), ", ")
+		}
+	})
+	return strings.Join(display.FirstFew(byCluster, limit), "; ")
+}
+
+func (s Section) sharedCauses() []sharedCause { return sharedCausesOf(s.Pools) }

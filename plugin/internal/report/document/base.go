@@ -1,0 +1,118 @@
+package document
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+)
+
+// Summary counts the findings and objects of a report. Suppressed findings are not counted by severity.
+type Summary struct {
+	Errors       int              `json:"errors"`
+	Warnings     int              `json:"warnings"`
+	Infos        int              `json:"infos"`
+	Suppressed   int              `json:"suppressed,omitempty"`
+	NotEvaluated int              `json:"notEvaluated"`
+	Objects      int              `json:"objects"`
+	Read         *model.ReadStats `json:"read,omitempty"`
+}
+
+// Base is the part that reports of kind Report share. Each command's report embeds it, and writes its
+// own JSON fields between Head and Tail.
+type Base struct {
+	Result  model.Result
+	Summary Summary
+	Name    string
+
+	covered //nolint:unused // coverage.Of calls its method
+}
+
+// covered records what the run could and could not examine, which coverage.Of returns for any report. The alias
+// keeps the name of the embedded field out of the public API.
+type covered = coverage.Holder //nolint:unused // Base embeds it
+
+// Head is the start of a report in JSON.
+type Head struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Command    string `json:"command"`
+}
+
+// Tail is the end of a report in JSON.
+type Tail struct {
+	Findings     []model.Finding      `json:"findings"`
+	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
+	Summary      Summary              `json:"summary"`
+}
+
+// HeadOf returns the Head of a report.
+func HeadOf(b *Base) Head { return Head{APIVersion, "Report", b.Name} }
+
+// TailOf returns the Tail of a report.
+func TailOf(b *Base) Tail {
+	return Tail{NonNil(b.Result.Findings), NonNil(b.Result.NotEvaluated), b.Summary}
+}
+
+// Command returns the command's name.
+func (b *Base) Command() string { return b.Name }
+
+// Findings returns pointers to the findings.
+func (b *Base) Findings() []*model.Finding { return Pointers(b.Result.Findings) }
+
+// Add appends a finding; Seal sorts it in.
+func (b *Base) Add(f model.Finding) { b.Result.Findings = append(b.Result.Findings, f) }
+
+// NotEvaluated lists the checks that lacked input.
+func (b *Base) NotEvaluated() []model.NotEvaluated { return b.Result.NotEvaluated }
+
+// Seal sorts and counts the findings.
+func (b *Base) Seal() {
+	b.Result.Sort()
+	Recount(b)
+}
+
+// Recount fills in the counts of the summary.
+func Recount(b *Base) {
+	s, findings := &b.Summary, b.Result.Findings
+	s.Errors, s.Warnings, s.Infos = model.CountBySeverity(findings)
+	s.Suppressed = len(findings) - s.Errors - s.Warnings - s.Infos
+	s.NotEvaluated = len(b.Result.NotEvaluated)
+}
+
+// BaseText returns the findings and notes as text, which ends a text report.
+func BaseText(b *Base, style display.Style) string {
+	return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
+}
+
+// Pointers returns a pointer to each element.
+func Pointers(list []model.Finding) []*model.Finding {
+	out := make([]*model.Finding, len(list))
+	for i := range list {
+		out[i] = &list[i]
+	}
+	return out
+}
+
+// Values is the inverse of Pointers.
+func Values(list []*model.Finding) []model.Finding {
+	return lists.Map(list, func(f *model.Finding) model.Finding { return *f })
+}
+
+// NonNil returns the list, or an empty one that JSON shows as [].
+func NonNil[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}
+
+// OutcomeText says whether the run passes, in the words with which a verdict begins.
+func OutcomeText(b *Base) string {
+	return coverage.PolicyOf(b).Describe(b.Findings(), b.NotEvaluated())
+}
+
+// WriteVerdict writes the first line of a report.
+func WriteVerdict(p *display.Page, verdict string) {
+	p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
+}

@@ -1,0 +1,173 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+)
+
+// layOutPage returns the page of a pool as text. The answer is at its top, so a long page is shortened. With
+// -o wide, nothing is shortened.
+func layOutPage(s display.Style, sections []pageSection) string {
+	sections = slices.DeleteFunc(sections, pageSection.isEmpty)
+	if !s.Wide {
+		for i, section := range sections {
+			sections[i].entries = lists.Map(section.entries, paragraph.withShortSeparators)
+		}
+		fitToPage(s, sections)
+	}
+
+	p := &display.Page{Style: s}
+	for _, section := range sections {
+		p.BlankLine()
+		for _, text := range section.texts(s) {
+			p.Line(text)
+		}
+	}
+	return p.String()
+}
+
+// pageSection is a titled part of a pool's page.
+type pageSection struct {
+	// title is empty for the head and the footer of the page.
+	title string
+	// leadSentence comes before the entries, and is never cut or dropped.
+	leadSentence string
+	entries      []paragraph
+	// machines is set if the section is their table, for the formats that have tables of their own.
+	machines MachineTable
+	// tags are the findings that the section stands in for.
+	tags []*model.Finding
+	// priority decides which section loses entries first if the page is too long: the lowest.
+	priority int
+	// omitted counts the entries that were dropped.
+	omitted int
+	// omittedFindings are the findings among them, which the summary counts all the same.
+	omittedFindings []*model.Finding
+}
+
+// The priorities of the sections of a page, lowest first. The lowest is shortened first.
+const (
+	priorityPayload = iota
+	priorityNext
+	priorityEdits
+	prioritySecrets
+	priorityFindings
+	priorityAdvice
+	priorityCause
+	priorityHead
+)
+
+func newSection(title string, priority int, entries []paragraph) pageSection {
+	return pageSection{title: title, entries: entries, priority: priority}
+}
+
+func (section pageSection) isEmpty() bool { return len(section.entries) == 0 }
+
+const sectionIndent = "  "
+
+// texts returns the heading and the paragraphs, wrapped and indented.
+func (section pageSection) texts(s display.Style) []string {
+	if section.title == "" {
+		return lists.Map(section.entries, func(e paragraph) string { return paragraphText(s, e, "") })
+	}
+
+	texts := []string{s.Cyan(display.Clean(section.title))}
+	if section.leadSentence != "" {
+		texts = append(texts, paragraphText(s, paragraph{text: section.leadSentence}, sectionIndent))
+	}
+	for _, e := range section.entries {
+		texts = append(texts, paragraphText(s, e, sectionIndent))
+		if e.finding != nil {
+			texts = append(texts, fixLines(s, e.finding)...)
+		}
+	}
+	if section.omitted > 0 {
+		more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", findingCounts(section.omittedFindings))
+		texts = append(texts, faintText(s, "and "+more+"; -o wide shows all", sectionIndent))
+	}
+	return append(texts, lists.Distinct(lists.Map(section.tags, func(f *model.Finding) string {
+		return sectionIndent + "[" + s.Severity(f.Severity) + " " + display.Clean(f.Rule) + "]"
+	}))...)
+}
+
+// faintText wraps a text and paints it line by line, because terminals end colours at line breaks.
+func faintText(s display.Style, text, indent string) string {
+	lines := strings.Split(s.Wrap(text, indent, indent), "\n")
+	return strings.Join(lists.Map(lines, s.Faint), "\n")
+}
+
+// pageLines is the height that a pool's page should not exceed.
+const pageLines = 50
+
+// fitToPage shortens the sections until they fit into pageLines. It first cuts long quotes, and then
+// drops whole entries. Both begin at the section with the lowest priority.
+func fitToPage(s display.Style, sections []pageSection) {
+	tooLong := func() bool { return pageHeight(s, sections) > pageLines }
+	if !tooLong() {
+		return
+	}
+
+	var byPriority []*pageSection
+	for i := range sections {
+		if sections[i].title != "" { // the head and the footer stay whole
+			byPriority = append(byPriority, &sections[i])
+		}
+	}
+	slices.SortStableFunc(byPriority, func(a, b *pageSection) int { return cmp.Compare(a.priority, b.priority) })
+
+	for _, section := range byPriority {
+		section.keepFirst(pageLines) // more can never fit, and measuring them is slow
+		for i, e := range slices.Backward(section.entries) {
+			if e.shortLength > 0 && tooLong() {
+				section.entries[i].text = e.shortText()
+			}
+		}
+	}
+
+	// Entries are dropped in rounds, so that one long list does not empty all sections of lower priority.
+	for _, minEntries := range []int{6, 3, 1} {
+		for _, section := range byPriority {
+			for len(section.entries) > minEntries && tooLong() {
+				section.keepFirst(len(section.entries) - 1)
+			}
+		}
+	}
+}
+
+func (section *pageSection) keepFirst(n int) {
+	if n < len(section.entries) {
+		section.omitted += len(section.entries) - n
+		for _, e := range section.entries[n:] {
+			if e.finding != nil {
+				section.omittedFindings = append(section.omittedFindings, e.finding)
+			}
+		}
+		section.entries = section.entries[:n]
+	}
+}
+
+// withScreenWidth sets the width at which lines are counted, even if the output is not a terminal.
+func withScreenWidth(s display.Style) display.Style {
+	s.Width = min(cmp.Or(s.Width, display.MaxWidth), display.MaxWidth)
+	return s
+}
+
+// pageHeight counts the lines that the sections take on a screen, which also breaks a word that is wider
+// than itself.
+func pageHeight(s display.Style, sections []pageSection) int {
+	s = withScreenWidth(s)
+	s.Color = false
+	n := len(sections) - 1 // the blank lines between them
+	for _, section := range sections {
+		for _, text := range section.texts(s) {
+			n += max(1+strings.Count(text, "\n"), utf8.RuneCountInString(text)/s.Width)
+		}
+	}
+	return n
+}

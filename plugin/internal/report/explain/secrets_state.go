@@ -1,0 +1,69 @@
+package explain
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+)
+
+// stateSentences explains a NodePool's state, which decides the ignition Secrets that the HyperShift operator
+// keeps. An incomplete input can allow several states. That matters only if they keep different Secrets, and
+// the user is then told which input would decide it.
+func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
+	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
+
+	if statesKeepSameSecrets := summary.Alike; !statesKeepSameSecrets {
+		sentences = append(sentences, howToBeSure(p, wide))
+		if hazard := secretstate.Hazard(summary.States); hazard != "" {
+			sentences = append(sentences, display.Sentence("warning: "+hazard))
+		}
+	} else if hasUndecidedOldSecret(p) {
+		sentences = append(sentences, "On this platform, the HyperShift operator does not delete old user-data Secrets. To see which ones are no longer used, add the Machines and MachineSets to the input.")
+	}
+	return lists.Filter(sentences, func(text string) bool { return text != "" })
+}
+
+// howToBeSure says how to supply the fact that would decide between the possible states, or returns "".
+func howToBeSure(p *nodepool.Pool, wide bool) string {
+	missing := p.Decider
+	if missing == nil {
+		return ""
+	}
+
+	advice := secretstate.Settle(p) // the short form
+	if wide {
+		advice = "add " + missing.Fact + ": " + missing.How
+	}
+	return display.Sentence("to be sure, " + advice)
+}
+
+// deferredChangeText is for the two states in which HyperShift itself has changed the nodes' boot
+// configuration, and the operator holds that change back so as not to roll nodes unasked. Only the hash of the
+// new payload is known, since no Secret has it yet. For other states, it returns "".
+func deferredChangeText(p *nodepool.Pool, wide bool) string {
+	if p.State != nodepool.ManagementDrift && p.State != nodepool.ContinuedRollout {
+		return ""
+	}
+
+	payload := "the new payload"
+	if p.Hashes.Current.Set() {
+		payload += " " + p.Hashes.Current.Value
+	}
+	what := "No object shows what changes in " + payload + "; usually an operator upgrade has brought another HAProxy image."
+	if wide {
+		return what // the details say when it rolls out
+	}
+	return what + " Nodes get the new payload with your next edit of the pool's configuration or release."
+}
+
+// hasUndecidedOldSecret reports whether the input may lack the machines that use a Secret which the
+// operator never cleans up.
+func hasUndecidedOldSecret(p *nodepool.Pool) bool {
+	return slices.ContainsFunc(p.NotEvaluated, func(n model.NotEvaluated) bool {
+		return n.ID == "machines" && slices.Contains(n.Rules, "nodepool/leftover-secrets")
+	})
+}
