@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -26,7 +26,7 @@ func noteDownloads(doc *report.Check, client *fetch.Client, change *pipeline.Cha
 
 	addOns := addOnCharts(change)
 	isRoutine := func(r fetch.Resolution) bool { return r.Outage == "" && addOns[path.Base(r.Source)] }
-	addNotesAt(doc, placement.WideNotes, lists.Map(lists.Filter(client.Resolved(), isRoutine), resolutionNote))
+	check.AddNotesAt(doc, check.InWideNotes, lists.Map(lists.Filter(client.Resolved(), isRoutine), resolutionNote))
 
 	// A report shortens a long series of notes, which must not hide an outage among ordinary resolutions.
 	for _, series := range lists.GroupBy(slices.DeleteFunc(client.Resolved(), isRoutine), func(r fetch.Resolution) bool { return r.Outage != "" }) {

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -36,15 +36,8 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.Units = reportedUnits(c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
 	noteDownloads(doc, c.downloads, c.change, evaluation.Gaps)
-	addNotesAt(doc, placement.BelowPools, req.unfinishedRolloutNotes(c.change, evaluation))
+	check.AddNotesAt(doc, check.BelowPools, req.unfinishedRolloutNotes(c.change, evaluation))
 	return doc
-}
-
-func addNotesAt(doc *report.Check, place placement.Place, series []string) {
-	for i := range series {
-		placement.Set(doc, len(doc.Notes)+i, place)
-	}
-	doc.AddNotes(series)
 }
 
 // prunedObjectNotes names each object that may be pruned from a cluster or dump, and whose content is unknown.

@@ -44,8 +44,9 @@ type Check struct {
 	// Notes are sentences about how the input was read, such as a resolved version range.
 	Notes []string
 	// noteRoles says how the text report may abbreviate Notes, by index.
-	noteRoles  map[int]noteRole
-	notePlaces //nolint:unused // package placement reaches it through a promoted method
+	noteRoles map[int]noteRole
+	// notePlaces says where the text and Markdown reports show Notes, by index.
+	notePlaces map[int]NotePlace
 
 	// BaseRef is the git revision of the base. Its files are named "BaseRef:path".
 	BaseRef string

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
@@ -19,14 +18,34 @@ const (
 	noteAboutUnpruned          // It says what to do about a pool that Argo CD leaves running.
 )
 
-// notePlaces lets Check embed the holder without an exported field.
-type notePlaces = placement.Holder //nolint:unused // Check embeds it
+// NotePlace is a part of the text and Markdown reports. JSON has every note.
+type NotePlace int
+
+const (
+	// InNotes is the section Notes, which has a note by default.
+	InNotes NotePlace = iota
+	// InWideNotes is the same section, but only with -o wide.
+	InWideNotes
+	// BelowPools is directly below the pools that roll.
+	BelowPools
+)
+
+// AddNotesAt is Check.AddNotes for another place. It is a function, because Check is public API.
+func AddNotesAt(d *Check, place NotePlace, series []string) {
+	if d.notePlaces == nil {
+		d.notePlaces = map[int]NotePlace{}
+	}
+	for i := range series {
+		d.notePlaces[len(d.Notes)+i] = place
+	}
+	d.AddNotes(series)
+}
 
 // PoolNotes returns the notes that belong directly below the pools.
 func PoolNotes(d *Check, style display.Style) []string {
 	var notes []string
 	for i, note := range d.Notes {
-		if placement.Of(d, i) == placement.BelowPools {
+		if d.notePlaces[i] == BelowPools {
 			notes = append(notes, note)
 		}
 	}
@@ -83,7 +102,7 @@ func firstOfSeries(series []string, style display.Style) []string {
 func (d *Check) notesBySeries(style display.Style, withSchemaNotes bool) [][]string {
 	var groups [][]string
 	for i, note := range d.Notes {
-		if place := placement.Of(d, i); place == placement.BelowPools || (place == placement.WideNotes && !style.Wide) {
+		if place := d.notePlaces[i]; place == BelowPools || (place == InWideNotes && !style.Wide) {
 			continue
 		}
 		switch d.noteRoles[i] {
