@@ -53,9 +53,7 @@ func (a *Advice) withdrawUnrelated(note string) {
 
 // The remedies that several gaps share.
 const (
-	ReviewIt             = model.ReviewAdvice
-	RenderIt             = model.RenderAdvice
-	RenderWithRealValues = model.RealValuesAdvice
+	RenderIt = model.RenderAdvice
 	// MergeItFirst is for a part that only the base cannot render, as when the change adds a missing HelmRepository.
 	MergeItFirst = "approve and merge what the base lacks first, in a separate change without other edits, so that later changes can be compared"
 	// CloneHistory is for a repair whose base does not build, in a clone that lacks the last commit that did.

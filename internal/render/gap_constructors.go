@@ -25,7 +25,7 @@ func UnsupportedGap(reason string) Gap {
 // ReviewGap describes an input whose effect the rendered output does not show, such as an encrypted
 // values file. The output stays usable, but a change of that input needs an approval.
 func ReviewGap(reason string) Gap {
-	return Gap{Reason: reason, Cause: MattersIfChanged, Advice: Advice{Remedy: ReviewIt, MayBeUnrelated: true}}
+	return Gap{Reason: reason, Cause: MattersIfChanged, Advice: Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}}
 }
 
 // BrokenGap describes input that the real tool would refuse too.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -19,7 +20,7 @@ import (
 // of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
 // fingerprint changes.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
-	r.hiddenInputWithRemedy(reason, fingerprint, ReviewIt)
+	r.hiddenInputWithRemedy(reason, fingerprint, model.ReviewAdvice)
 }
 
 func (r *Recipe) hiddenInputWithRemedy(reason, fingerprint, remedy string) {

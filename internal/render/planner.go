@@ -68,9 +68,9 @@ func (r *Recipe) recordUnknownFields() {
 	if onlyEmbedsObjects := r.Unwrapped; onlyEmbedsObjects {
 		return // as in a ManifestWork: the embedded objects inherit the unknown fields, and show the edit
 	}
-	field, remedy := def.Opaque[0], ReviewIt
+	field, remedy := def.Opaque[0], model.ReviewAdvice
 	if field.Variable != "" {
-		remedy = RenderWithRealValues
+		remedy = model.RealValuesAdvice
 	}
 	r.hiddenInputWithRemedy("its manifest has a value that "+field.Reason.String(), r.untracedTokens(), remedy)
 }

@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -137,7 +138,7 @@ func (u *Unit) ignoreAdvice() string {
 // ReviewAdvice returns the advice for a gap that is found after rendering.
 func (u *Unit) ReviewAdvice() string {
 	if u.LeadsToPools() || u.ValuesShowMachines() {
-		return ReviewIt
+		return model.ReviewAdvice
 	}
-	return ReviewIt + orMarkUnrelated(kindName(u.ID))
+	return model.ReviewAdvice + orMarkUnrelated(kindName(u.ID))
 }

@@ -1,6 +1,10 @@
 package render
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 // With --unrelated, the user claims that a unit makes no machines, which excludes its gaps, the parts that
 // could not be rendered, from the gate. Some false claims show only when two revisions are compared:
@@ -91,7 +95,7 @@ func (u *Unit) RefuteByEdit(gap Gap) Gap {
 
 	if gap.Kind == NotDownloaded {
 		gap.Reason = "its remote parts were not downloaded"
-		gap.Advice.Remedy = DownloadIt + ", or " + ReviewIt
+		gap.Advice.Remedy = DownloadIt + ", or " + model.ReviewAdvice
 	}
 	gap.rejectUnrelated(noNote)
 	return gap

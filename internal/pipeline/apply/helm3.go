@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -57,7 +58,7 @@ func HelmGaps(u *target.Unit) []render.Gap {
 
 	onlyHelm3 = lists.SortedUnique(onlyHelm3)
 	reason := "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not"
-	return []render.Gap{helmGap(u, manifest.Hash(onlyHelm3...), reason, helmVersionAdvice(u)+", or "+render.ReviewIt)}
+	return []render.Gap{helmGap(u, manifest.Hash(onlyHelm3...), reason, helmVersionAdvice(u)+", or "+model.ReviewAdvice)}
 }
 
 func helmGap(u *target.Unit, digest, reason, how string) render.Gap {
@@ -78,7 +79,7 @@ func helm3LimitGap(u *target.Unit) (render.Gap, bool) {
 	if !reached || deliveringHelm(u) == render.Helm4 {
 		return render.Gap{}, false
 	}
-	return helmGap(u, manifest.Hash("limit of Helm 3"), "it is unknown what Helm 3 would change: "+limit.Reason, render.ReviewIt), true
+	return helmGap(u, manifest.Hash("limit of Helm 3"), "it is unknown what Helm 3 would change: "+limit.Reason, model.ReviewAdvice), true
 }
 
 // markHelm4Only notes on the objects of a release that their change may not happen, if Helm 3 may install

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -58,7 +59,7 @@ func HelmSwitchGaps(u *target.Unit) []render.Gap {
 		return nil
 	}
 	reason := "the change of " + lists.JoinAtMost(u.HelmSwitch.Objects, 2) + " can bring another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
-	advice := render.ReviewIt + "; to see the difference, run `helm template` with the old and the new Helm of Argo CD or Flux"
+	advice := model.ReviewAdvice + "; to see the difference, run `helm template` with the old and the new Helm of Argo CD or Flux"
 	return []render.Gap{helmGap(u, manifest.Hash(append(fields, u.HelmSwitch.Digest)...), reason, advice)}
 }
 

@@ -75,7 +75,7 @@ func HiddenChangeAdvice(o *Outcome) string {
 		case field.Encrypted:
 			return "render both revisions with the decrypted values, and " + model.CompareRenderedAdvice
 		case field.Masked, field.Variable != "":
-			return render.RenderWithRealValues
+			return model.RealValuesAdvice
 		}
 	}
 	return model.ReviewAdvice

@@ -6,6 +6,7 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -87,7 +88,7 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 func ungeneratedGap(result generationResult, generated []appset.Application, err error) render.Gap {
 	switch result {
 	case mayLackClusters:
-		gap := render.NewGap("the clusters generator may also find clusters whose Secrets are not in the input", render.ReviewIt)
+		gap := render.NewGap("the clusters generator may also find clusters whose Secrets are not in the input", model.ReviewAdvice)
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = ", or name the ApplicationSet with --unrelated if the input has the Secrets of all its clusters"
 		// The missing Applications are assumed to differ from the generated ones only in the values of fields.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -36,7 +37,7 @@ func TestLimitOfLookupsIsNamed(t *testing.T) {
 	u := after(200, partial.Answer{Known: true})
 	gaps := gapsSaying(u, "limit of 200 different `lookup` calls")
 	require.Len(t, gaps, 1, "%v", u.Gaps)
-	assert.Contains(t, gaps[0].Advice.Text(), render.ReviewIt)
+	assert.Contains(t, gaps[0].Advice.Text(), model.ReviewAdvice)
 	assert.NotContains(t, gaps[0].Advice.Text(), "--lookup")
 	assert.Equal(t, "depends on a `lookup` of ConfigMap default/facts", u.Objects[0].Opaque[0].Reason.Key(), "baselines store the key")
 }
@@ -50,7 +51,7 @@ func TestLimitWithAllAPIsIsNamed(t *testing.T) {
 	gaps := gapsSaying(u, "with all APIs served")
 	require.Len(t, gaps, 1, "%v", u.Gaps)
 	assert.Contains(t, gaps[0].Reason, "the plugin stopped at one of its own limits")
-	assert.Contains(t, gaps[0].Advice.Text(), render.ReviewIt)
+	assert.Contains(t, gaps[0].Advice.Text(), model.ReviewAdvice)
 }
 
 func TestLimitWithTheVersionSuffixIsNamed(t *testing.T) {

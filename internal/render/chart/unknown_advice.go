@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -43,7 +44,7 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	commands := lists.Distinct(lists.FilterMap(calls, kubectlCommandFor))
 	switch {
 	case exceedsLookupLimit(u.out, calls): // --lookup would not answer them either.
-		return render.Advice{Remedy: render.ReviewIt + ", or let the chart look up one list instead of each object"}
+		return render.Advice{Remedy: model.ReviewAdvice + ", or let the chart look up one list instead of each object"}
 	case len(commands) > 0:
 		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
 	case causes.Sources == partial.Capability:
@@ -51,9 +52,9 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	case u.valuesRemedy(causes) != "":
 		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
 	case causes.Has(partial.Assumed) && u.rel.HasValuesOutsideGit:
-		return render.Advice{Remedy: render.RenderWithRealValues, MayBeUnrelated: true}
+		return render.Advice{Remedy: model.RealValuesAdvice, MayBeUnrelated: true}
 	}
-	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
+	return render.Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}
 }
 
 // untracedAdvice is for a release whose unknown values the evaluator could not follow. With fewer of
@@ -63,9 +64,9 @@ func (rel *Release) untracedAdvice() render.Advice {
 	case rel.ValuesRemedy != "":
 		return render.Advice{Remedy: rel.ValuesRemedy + ", or review the change and approve it"}
 	case rel.OrderRemedy != "":
-		return render.Advice{Remedy: render.ReviewIt + "; to leave fewer values unknown in later changes, " + rel.OrderRemedy + ", unless they must override the others"}
+		return render.Advice{Remedy: model.ReviewAdvice + "; to leave fewer values unknown in later changes, " + rel.OrderRemedy + ", unless they must override the others"}
 	}
-	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
+	return render.Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}
 }
 
 // valuesRemedy is empty unless a source of values that cannot be read is among the causes.

@@ -187,7 +187,7 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 		}
 	}
 
-	gap := render.NewGap("the effect of its fields other than template, config and services is unknown", render.ReviewIt)
+	gap := render.NewGap("the effect of its fields other than template, config and services is unknown", model.ReviewAdvice)
 	gap.Cause = render.MattersIfChanged
 	gap.Extent = render.OnlyFields // they may alter the rendered objects, but add none
 	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(parts)...)

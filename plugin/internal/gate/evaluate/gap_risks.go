@@ -88,11 +88,11 @@ func adviceForRisks(g Gap) render.Advice {
 	case hasGeneratedApplications(g.Unit):
 		return g.Advice
 	case !g.risks.blocksDespiteUnrelated:
-		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, render.ReviewIt))
+		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, model.ReviewAdvice))
 	case len(g.risks.namespaces) > 0:
 		return render.FinalAdvice(KeepNamespacesAdvice)
 	}
-	return render.FinalAdvice(render.ReviewIt)
+	return render.FinalAdvice(model.ReviewAdvice)
 }
 
 // poolNamespacesAssumedDeleted lists the Namespaces with pools that a changed unit may contain, unless rendering

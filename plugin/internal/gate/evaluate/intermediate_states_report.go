@@ -83,12 +83,9 @@ func (intermediate intermediateVerdict) amend(head verdict.Pool) {
 	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: intermediate.pool.How, Reason: intermediate.reason(), Edits: causes})
 }
 
-// intermediateStateID is the ID of the "not evaluated" notes about intermediate states.
-const intermediateStateID = "chart-and-values"
-
 func (intermediate intermediateVerdict) note(mgmt management.Cluster) model.NotEvaluated {
 	object := syncplan.LastManifest(mgmt.OutcomeOfPool(intermediate.pool.Rollout))
-	return model.NotEvaluated{ID: intermediateStateID, Object: object.Ref(), Because: intermediate.reason().String(), How: intermediate.advice}
+	return model.NotEvaluated{ID: model.IntermediateStateNoteID, Object: object.Ref(), Because: intermediate.reason().String(), How: intermediate.advice}
 }
 
 var (

@@ -4,6 +4,8 @@ package evidence
 
 import (
 	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Kind describes one ID of model.NotEvaluated, the note for a check that lacked input.
@@ -113,12 +115,12 @@ var kinds = []Kind{
 		Fix:   "Supply the object that contains the value with --lookup, or render both revisions yourself and run `check -f NEW --base OLD --prune`.",
 	},
 	{
-		ID:    "chart-and-values",
+		ID:    model.IntermediateStateNoteID,
 		Title: "A commit arrives in steps, such as a chart and then its values, and a state in between may replace or delete machines",
 		Fix:   "Raise the chart's version if the report says that this is enough. Otherwise, make the edits in separate commits.",
 	},
 	{
-		ID:    "removed",
+		ID:    model.RemovalNoteID,
 		Title: "An object was removed from the manifests, and pruning may delete its machines",
 		Fix:   "To keep the machines, restore the manifest, or protect the object from deletion in an earlier change.",
 	},

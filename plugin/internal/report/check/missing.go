@@ -105,7 +105,7 @@ func (d *Check) noteOfAllPools() (model.NotEvaluated, bool) {
 var (
 	unitNoteIDs = []string{"patched"}
 	poolNoteIDs = []string{
-		"chart-and-values", "feature-gate-state", "cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
+		model.IntermediateStateNoteID, "feature-gate-state", "cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
 		"opaque-value", "placeholder", "cluster-api-version", "topology", "provider", "machines", "unaccounted", "release-version",
 	}
 	changeNoteIDs = []string{"unaccounted", "input"}

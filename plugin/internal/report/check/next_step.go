@@ -53,7 +53,7 @@ func (d *Check) approvalSteps() []Step {
 func (d *Check) approvalOffer() string {
 	v, hasOwnStep := VerdictOf(d), d.hasOwnStep()
 	// If a pool certainly rolls, only a note says that it may be deleted too.
-	mayDelete := slices.ContainsFunc(d.NotEvaluated(), func(n model.NotEvaluated) bool { return n.ID == possibleDeletionNoteID && hasOwnStep(n) })
+	mayDelete := slices.ContainsFunc(d.NotEvaluated(), func(n model.NotEvaluated) bool { return n.ID == model.RemovalNoteID && hasOwnStep(n) })
 	revert, isUnknown := "", false
 	for _, f := range lists.Filter(d.Findings(), d.isResolvedByApproval) {
 		switch {

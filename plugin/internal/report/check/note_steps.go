@@ -16,8 +16,6 @@ import (
 //	  For MachineDeployment prod/web: use two commits, and let the first sync before you merge the second.
 //	  If you have reviewed the change, and accept its unknown effect on machines, run this ...
 
-const intermediateStateNoteID = "chart-and-values"
-
 func (d *Check) noteSteps(style display.Style) []string {
 	notes := lists.Filter(d.NotEvaluated(), d.hasOwnStep())
 	advice := lists.Map(lists.GroupBy(notes, func(n model.NotEvaluated) string { return n.How }), func(same []model.NotEvaluated) string {
@@ -34,9 +32,9 @@ func (d *Check) hasOwnStep() func(model.NotEvaluated) bool {
 		switch {
 		case v.run.status == statusAllowed, n.Object == nil, advisesReview(n.How), inFindings[n.How]:
 			return false
-		case n.ID == intermediateStateNoteID, repeatsNodePoolCause(n):
+		case n.ID == model.IntermediateStateNoteID, repeatsNodePoolCause(n):
 			return true
-		case n.ID == possibleDeletionNoteID:
+		case n.ID == model.RemovalNoteID:
 			return v.run.status == statusBlocked && !v.isAboutUnpruned(n)
 		}
 		return first.scope == missingForPool && len(v.unknown.refusedReads) == 0 && n.ID == first.note.ID && n.How == first.note.How

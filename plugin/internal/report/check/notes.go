@@ -80,7 +80,7 @@ func (v *Verdict) repeatsBlockedDeletion() func(model.NotEvaluated) bool {
 		}
 		blocked[cluster] = true
 	}
-	return func(n model.NotEvaluated) bool { return n.ID == possibleDeletionNoteID && blocked.has(n.Object) }
+	return func(n model.NotEvaluated) bool { return n.ID == model.RemovalNoteID && blocked.has(n.Object) }
 }
 
 // assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.

@@ -43,7 +43,7 @@ func unprunedObjects(unknownPools []rollout.Rollout) objectSet {
 
 // isAboutUnpruned recognizes the note that a manual sync may delete such a pool, which the verdict says better.
 func (v *Verdict) isAboutUnpruned(n model.NotEvaluated) bool {
-	return n.ID == possibleDeletionNoteID && v.unprunedObjects.has(n.Object)
+	return n.ID == model.RemovalNoteID && v.unprunedObjects.has(n.Object)
 }
 
 // unprunedText returns the clause of the verdict about these pools, or "".

@@ -91,5 +91,5 @@ func (v *Verdict) lacksInput() bool {
 
 // notesWithoutMissingInput advise a review or an edit, and name no input for `check`.
 var notesWithoutMissingInput = []string{
-	unevaluatedChangeNoteID, intermediateStateNoteID, "ambiguous", "cluster-api-version", "external-patches", "feature-gate-state", "machines", "provider", "topology",
+	unevaluatedChangeNoteID, model.IntermediateStateNoteID, "ambiguous", "cluster-api-version", "external-patches", "feature-gate-state", "machines", "provider", "topology",
 }

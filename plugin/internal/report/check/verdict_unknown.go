@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
@@ -50,8 +51,6 @@ func (v *Verdict) possibleDeletionText(describePools func([]rollout.Rollout) str
 	}
 	return "may delete " + describePools(pools)
 }
-
-const possibleDeletionNoteID = "removed"
 
 // unknownPoolsText leaves out the pools of possibleDeletionText.
 func (v *Verdict) unknownPoolsText() string {
@@ -166,7 +165,7 @@ func (u Unit) withoutTarget() Unit {
 // quotesPoolReason reports whether the verdict has room for the reason why a pool is unknown.
 func (v *Verdict) quotesPoolReason() bool {
 	missing := v.unknown.firstMissing
-	if missing.note.ID == possibleDeletionNoteID {
+	if missing.note.ID == model.RemovalNoteID {
 		return false // That is the reason for another clause.
 	}
 	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason

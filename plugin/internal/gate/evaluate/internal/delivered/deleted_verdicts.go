@@ -56,7 +56,7 @@ func markMayBeDeleted(pool verdict.Pool, cause deletion) {
 
 func possibleDeletionNote(cause deletion, remedy string) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID: removedID, Object: cause.object.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
+		ID: model.RemovalNoteID, Object: cause.object.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
 		How: remedy,
 	}
 }
@@ -64,7 +64,7 @@ func possibleDeletionNote(cause deletion, remedy string) model.NotEvaluated {
 // WithoutDeletionNote drops the note that an object may be deleted, for a caller that has better advice.
 func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []model.NotEvaluated {
 	return slices.DeleteFunc(notes, func(n model.NotEvaluated) bool {
-		return n.ID == removedID && n.Object != nil && n.Object.Reference() == ref
+		return n.ID == model.RemovalNoteID && n.Object != nil && n.Object.Reference() == ref
 	})
 }
 

@@ -23,7 +23,7 @@ func Amend(in Input) Result {
 
 	// The rules could only guess what becomes of a removed pool.
 	result := in.RuleResult
-	result.NotEvaluated = slices.DeleteFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
+	result.NotEvaluated = slices.DeleteFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == model.RemovalNoteID })
 	result.Findings = append(result.Findings, nondeterministicRenderFindings(mgmt)...)
 	unreadableReplicaCounts := HiddenSizes(mgmt)
 	result.Findings = append(result.Findings, lists.Map(unreadableReplicaCounts, HiddenSize.Warning)...)
@@ -85,6 +85,3 @@ type Remarks struct {
 	// UnprunedNotes are the Notes that say what to do about a pool that Argo CD leaves running.
 	UnprunedNotes []string
 }
-
-// removedID is the ID of the NotEvaluated entry for a possible deletion.
-const removedID = "removed"

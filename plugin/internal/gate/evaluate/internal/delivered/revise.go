@@ -65,7 +65,7 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 			part := recreatedParts[ref]
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: part.why})
 			remarks.Remedies[ref] = newForceAdvice
-			notEvaluated = append(notEvaluated, model.NotEvaluated{ID: removedID, Object: part.object.Old[0].Ref(), Because: part.why.String(), How: newForceAdvice})
+			notEvaluated = append(notEvaluated, model.NotEvaluated{ID: model.RemovalNoteID, Object: part.object.Old[0].Ref(), Because: part.why.String(), How: newForceAdvice})
 		case conditional != nil: // The rollout depends on an unknown fact, such as the version of Helm.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
 			remarks.Remedies[ref] = conditional.Condition.Remedy
