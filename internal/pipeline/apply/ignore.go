@@ -42,8 +42,12 @@ func ignoredFields(m target.DeliveredObject) [][]string {
 	return fields
 }
 
-// fieldsIgnoredInTime omits the rules that may reach the cluster only after the edit. Between revisions,
-// the state with the old definition is rendered instead, which also shows whether that state has the edit.
+// fieldsIgnoredInTime returns the ignored fields whose rule is sure to be in the cluster before the edit arrives.
+// Suppose that one commit changes the replicas of a pool, and adds an ignoreDifferences rule for them. The
+// Application may sync the pool before its parent has delivered the rule, so the rule does not protect the field.
+//
+// This matters only if the base is a cluster. Between two revisions, the state with the old Application and the new
+// files is rendered and compared by itself.
 func (options Options) fieldsIgnoredInTime(head target.DeliveredObject) [][]string {
 	base := head.Unit.OtherSide
 	if !options.outdatedInCluster[base] {

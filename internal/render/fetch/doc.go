@@ -17,11 +17,17 @@
 //   - If it has 0.0.0, or the same 0.1.0 or 0.0.x at every tag, the tag supplies the version in the
 //     tag's name, unless that name is for another chart.
 //
-// The second case needs a sign that the chart is not a vendored copy: it is at the top of the
-// repository, a tag has its name, or it changes between tags outside a folder such as vendor or
-// third_party. The publisher then sets the version when packaging, and so does check. It also sets that
-// of file:// dependencies with the same placeholder, and an appVersion such as main. Other dependencies
-// come from --source, the cache or --fetch, and the report names one that is missing.
+// In the second case, the publisher sets the version when it packages the chart, and so does check. For
+// example, the tag v1.4.2 has a Chart.yaml with "version: 0.0.0", and supplies version 1.4.2. A file://
+// dependency with the same placeholder gets that version too, and so does an appVersion such as main.
+// Other dependencies come from --source, the cache or --fetch, and the report names one that is missing.
+//
+// The tags of a repository say nothing about a chart that it has only copied from elsewhere. So the second
+// case needs one of these signs that the chart is the repository's own:
+//
+//   - It is at the top of the repository.
+//   - A tag has its name, as pools-1.4.2 does for the chart pools.
+//   - It changes between tags, and is in no folder such as vendor or third_party.
 //
 // An exact version is found quickly if a tag is named after it, however many tags the clone has. A
 // range, a version that may be a placeholder, and one without such a tag need a look at every tag. That
