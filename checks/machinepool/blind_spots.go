@@ -186,7 +186,7 @@ func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 
 		for _, a := range data.arguments {
 			decoded := scenarios.decode(trial.KnownText(a.Value)).text
-			if isPartlyUnknown := strings.Contains(decoded, trial.UnknownMark); isPartlyUnknown {
+			if strings.Contains(decoded, trial.UnknownMark) {
 				return s.unknownValueBlindSpot(a.address, a.Expr)
 			}
 		}

@@ -30,7 +30,7 @@ func NoPool(m *module.Module, c contract.Contract, discovered bool) string {
 		}
 		return counts.otherRoleReason // It is "" without such an input.
 	}
-	if declaresHalfOfContract := 2*counts.ofContract >= len(c.Inputs); declaresHalfOfContract {
+	if 2*counts.ofContract >= len(c.Inputs) { // It declares at least half of the contract.
 		return ""
 	}
 	if !discovered && mayBecomePool(m, counts) {

@@ -83,7 +83,7 @@ func (in *Input) expectedMembers(s *scenario) (expected memberCount, countable b
 	if len(pools) == 0 || slices.ContainsFunc(pools, isScalingGroup) {
 		return memberCount{}, false
 	}
-	if anyTerminated := live != len(s.Cloud.Members); anyTerminated || in.poolWithUnknownCount(s) != nil {
+	if live != len(s.Cloud.Members) || in.poolWithUnknownCount(s) != nil { // The counts differ if a member is terminated.
 		return memberCount{}, false
 	}
 	// Of several resources, some may not be Nodes.

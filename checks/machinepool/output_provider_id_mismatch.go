@@ -118,7 +118,7 @@ func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node
 	if pool == nil {
 		return false
 	}
-	if usesSimulatedZones := s.placementOf(pool) != nil && !in.usesFewerZones(s); usesSimulatedZones {
+	if s.placementOf(pool) != nil && !in.usesFewerZones(s) { // It uses the simulated zones.
 		return false
 	}
 	for _, zone := range in.scenarios().zones {
@@ -147,7 +147,7 @@ func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
 func mayMatchID(id, ending string, p *table.Platform) bool {
 	idTail := knownSuffix(id)
 	endingTail := knownSuffix(ending)
-	if isFullyKnown := idTail == id; isFullyKnown {
+	if idTail == id { // The whole ID is known.
 		return strings.HasSuffix(id, endingTail) && p.Pattern.MatchString(id)
 	}
 	return strings.HasSuffix(idTail, endingTail) || strings.HasSuffix(endingTail, idTail)

@@ -67,7 +67,7 @@ func (in *Input) mayRejectIgnition(s *scenario, pool *flow.Node) bool {
 	if s.Inputs[contract.NodeLabels].LengthInt() > 0 {
 		assumption += withLabelsSuffix
 	}
-	if conditionMayFail := in.moduleRejects(assumption, pool) != flow.No; conditionMayFail {
+	if in.moduleRejects(assumption, pool) != flow.No { // A condition of the module may fail.
 		return true
 	}
 	createsNoPool := in.flowAssuming(assumption).Node(pool.Address()).Exists() == flow.No

@@ -90,7 +90,7 @@ func (in *Input) staleAdvice(pool *flow.Node, input string, delivery deliveryRes
 		if delivery.state != inputStale || len(latestAliases) == 0 {
 			continue
 		}
-		if isUsed := len(lists.FlatMap(templateRef.Arguments, pool.Settings)) > 0; isUsed {
+		if len(lists.FlatMap(templateRef.Arguments, pool.Settings)) > 0 { // The pool uses the template.
 			return "set " + templateRef.Version + " = " + strconv.Quote(latestAliases[0])
 		}
 	}

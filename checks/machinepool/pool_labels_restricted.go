@@ -78,13 +78,13 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 	controlScenario := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
 	control := scenarios.userData(controlScenario, pool)
 
-	if canReadKubeletLabels := slices.Contains(control.kubeletLabelKeys, sampleLabelKey); canReadKubeletLabels {
+	if slices.Contains(control.kubeletLabelKeys, sampleLabelKey) { // The kubelet's labels can be read.
 		return slices.Contains(restricted.kubeletLabelKeys, key) // A copy elsewhere in the text does not count.
 	}
 	if strings.Contains(restricted.withoutComments, key) && strings.Contains(restricted.withoutComments, restrictedValue) {
 		return true
 	}
-	if showsHarmlessLabel := strings.Contains(control.withoutComments, sampleLabelKey); showsHarmlessLabel {
+	if strings.Contains(control.withoutComments, sampleLabelKey) { // It shows the harmless label.
 		return false // The restricted label was filtered out.
 	}
 	return in.labelFlowsToInstances(pool, key)
@@ -93,7 +93,7 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 // labelFlowsToInstances asks the static analysis whether editing only the restricted label would change
 // the user data. If a filter drops the label, it would not.
 func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
-	if noLabelArrives := labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No; noLabelArrives {
+	if labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No { // No label arrives.
 		return false
 	}
 

@@ -39,7 +39,7 @@ func poolMembersFiltered() Rule {
 
 // filteredFinding reports a place that drops instances from provider_id_list because of their state.
 func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
-	if isDataSource := r.Source != nil; isDataSource {
+	if r.Source != nil { // It is a data source.
 		return in.filteringDataSourceFinding(r)
 	}
 	return in.filteringConditionFinding(r)
@@ -72,10 +72,10 @@ func (in *Input) filteringDataSourceFinding(r flow.Restriction) model.Finding {
 
 	selection := typeFacts(r.Source).Members
 	statesArgument := selection.States
-	if isFilterBlock := !r.Default && r.At != r.Source.RangeOf(statesArgument); isFilterBlock {
+	if !r.Default && r.At != r.Source.RangeOf(statesArgument) { // It is a filter block.
 		return withAdvice(f, "remove this filter from the data source")
 	}
-	if listsAllByDefault := len(selection.Default) == 0; listsAllByDefault {
+	if len(selection.Default) == 0 { // It lists all instances by default.
 		return withAdvice(f, "remove "+statesArgument+" from the data source")
 	}
 	states := "[" + strings.Join(lists.Map(selection.Live, strconv.Quote), ", ") + "]"

@@ -52,7 +52,7 @@ func (in *Input) checkFeedback(out *model.Sink) {
 // replicasTaint reports whether an argument of the resource n, other than its desired count, depends on
 // var.replicas. The taint holds the references that prove it.
 func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint, dependsOnReplicas bool) {
-	if isResourceBlock := n.Managed(); !isResourceBlock {
+	if !n.Managed() { // It is no resource block.
 		return taint, false
 	}
 	sizeArgument := "" // such as desired_capacity
@@ -64,7 +64,7 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 	if !certainlyDependsOn(view, taint, contract.Replicas) {
 		return taint, false
 	}
-	if alwaysExists := n.Exists() == flow.Yes; alwaysExists {
+	if n.Exists() == flow.Yes {
 		return taint, true
 	}
 

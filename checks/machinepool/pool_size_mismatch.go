@@ -118,7 +118,7 @@ func checkFixedLimits(in *Input, s *scenario) *violation {
 	}
 
 	wrong := slices.Concat(lowMaximums, lists.Filter(maximums, isAbove))
-	if mayScaleIn := !slices.ContainsFunc(resources, onlyScalesOut); mayScaleIn {
+	if !slices.ContainsFunc(resources, onlyScalesOut) { // One of them may scale in.
 		wrong = append(wrong, lists.Filter(minimums, isBelow)...)
 	}
 	// Correcting only one limit would leave the scaler free in the other direction.

@@ -105,7 +105,7 @@ func fixedImage(resources []*flow.Node) *flow.Setting {
 	for _, n := range resources {
 		for _, argument := range typeFacts(n).Images {
 			for _, s := range n.Settings(argument) {
-				if dependsOnVariable := !s.Taint.None(); dependsOnVariable {
+				if !s.Taint.None() { // It depends on a variable.
 					return nil
 				}
 				if image == nil && !s.Unset {
@@ -134,7 +134,7 @@ func (in *Input) argumentsWithVersion() []argumentRef {
 	var out []argumentRef
 	for _, n := range in.managedResources() {
 		// Skip scalers, which depend on the version only through the name of their group.
-		if isScaler := isKnownType(n) && typeFacts(n).Target != ""; isScaler || !isKnownType(n) {
+		if isKnownType(n) && typeFacts(n).Target != "" || !isKnownType(n) { // A known type with a target is a scaler.
 			continue
 		}
 		if isUtilityType(n.Resource().Type) {

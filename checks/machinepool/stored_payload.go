@@ -63,7 +63,7 @@ func storedText(a resourceArgument) string {
 		return trial.DecodeText(text)
 	case "secret_data", "secret_data_wo":
 		flag := a.store.Value("is_secret_data_base64")
-		if isTrueOrUnknown := !flag.IsNull() && !flag.RawEquals(cty.False); isTrueOrUnknown {
+		if !flag.IsNull() && !flag.RawEquals(cty.False) { // The flag is true or unknown.
 			return trial.DecodeText(text)
 		}
 	}

@@ -71,7 +71,7 @@ func tagsOf(n *flow.Node, tags provider.LaunchedTags) flow.Taint {
 // launchedTagAdvice says how to tag something that a group launches, such as a volume.
 func launchedTagAdvice(group *flow.Node, launched provider.Launched) string {
 	tags := launched.Tags[0]
-	if needsBlock := tags.Block != ""; needsBlock {
+	if tags.Block != "" {
 		// AWS tags instances with a tag block of the group, or with tag_specifications in the launch
 		// template. Advise the latter, which is listed last.
 		tags = launched.Tags[len(launched.Tags)-1]

@@ -58,7 +58,7 @@ func unverifiedTypeNote(n *flow.Node) model.NotEvaluated {
 	typ := n.Resource().Type
 	described := n.File()
 	required := n.Release()
-	if requiresOlderProvider := len(required.Majors) == 0; requiresOlderProvider {
+	if len(required.Majors) == 0 { // The module requires an older provider.
 		u.Because = fmt.Sprintf("lint knows how %s behaves only in version %[3]d and later of the %[2]s provider, "+
 			"but this module requires version %[4]s", typ, described.Provider, slices.Min(described.Majors), required.Constraint)
 		return u

@@ -115,7 +115,7 @@ func (s fallbackSearch) find(expr hclsyntax.Expression, visitedLocals map[string
 			continue
 		}
 		visitedLocals[name] = true
-		if isJSON := strings.HasSuffix(local.Expr.Range().Filename, ".json"); !isJSON {
+		if !strings.HasSuffix(local.Expr.Range().Filename, ".json") {
 			found = append(found, s.find(local.Expr, visitedLocals)...)
 		}
 	}

@@ -48,7 +48,7 @@ var tooNewRelease = regexp.MustCompile(`the latest version supported is.*Attempt
 // releaseRefusedByVersion returns the version of the pool's release, even if its image has only a digest.
 // It returns zero if the operator reports another fault than a version that is too new.
 func (p *Pool) releaseRefusedByVersion(block Block) version.Version {
-	if onlyPredicted := block.Ahead; onlyPredicted {
+	if block.Ahead { // The block is only predicted.
 		return p.comparedReleases().Wanted
 	}
 	if match := tooNewRelease.FindStringSubmatch(block.Message); match != nil {

@@ -33,7 +33,7 @@ func payloadFaults(p *Pool) []health.Fault {
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Quote the NodePool's own condition if it shows a problem. Otherwise take only its lastTransitionTime.
 	condition := conditions.Of(p.Object).Get(ValidPayload)
-	if showsProblem := condition.Open(); showsProblem {
+	if condition.Open() { // It shows a problem.
 		fault.Condition = condition
 	} else {
 		fault.Condition.Changed = condition.Changed

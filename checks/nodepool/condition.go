@@ -89,7 +89,7 @@ func (p *Pool) upToDateCondition(typ string) (Condition, bool) {
 // failsBeforeWriting reports whether the operator's last reconcile failed before it reached a condition.
 func (p *Pool) failsBeforeWriting(typ string) bool {
 	failedStep := p.stepOfLastFailure()
-	if reachesUpdatingConditions := failedStep.ReportsUpdates(); !reachesUpdatingConditions {
+	if !failedStep.ReportsUpdates() { // The operator stops before it writes the Updating conditions.
 		return true
 	}
 	return failedStep != reconcile.None && slices.Contains(conditionsWrittenLast, typ)

@@ -84,7 +84,7 @@ func idleWorkloadHasCurrentTarget() constraint {
 		observation: "the deployed and completed hashes are equal, and neither the release nor the rollout baseline has changed",
 		citedFor:    []operatorInput{inputRolloutHash, inputWorkloadTarget}, kind: heuristic,
 		allows: func(w *World) bool {
-			if hashesAreRecorded := w.Baseline != "" && w.Target != ""; !hashesAreRecorded {
+			if w.Baseline == "" || w.Target == "" { // A hash is not recorded.
 				return true
 			}
 

@@ -29,7 +29,7 @@ func completedIsRetired(token *Secret) constraint {
 		observation: "token secret " + token.Name + " has an expiry annotation",
 		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
 		allows: func(w *World) bool {
-			if isRollingOut := w.deployedDiffersFromCompleted(); !isRollingOut {
+			if !w.deployedDiffersFromCompleted() { // No rollout is under way.
 				return true
 			}
 			return w.selectedPayload() != token.Hash

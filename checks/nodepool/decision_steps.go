@@ -26,7 +26,7 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 			continue
 		}
 		because := p.explainAnswer(q, answer, possible)
-		if onlyOnSomeRoutes := timesAsked[q] < len(p.Routes); onlyOnSomeRoutes {
+		if timesAsked[q] < len(p.Routes) { // Only some routes ask this question.
 			because = "on this path, " + because
 		}
 		out = append(out, Step{Question: string(q), Answer: answer, Because: because})
@@ -79,7 +79,7 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 	}
 
 	// The remaining question is AskTargetDeployed: is the MachineDeployment already as the operator wants it?
-	if templateChanges := p.Gates.PlatformTemplate == Yes; templateChanges {
+	if p.Gates.PlatformTemplate == Yes { // The template changes.
 		return "the machine template is about to be switched"
 	}
 	differs := negate(answer)

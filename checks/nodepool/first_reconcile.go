@@ -36,7 +36,7 @@ func (p *Pool) recordIfNoSecretsYet() {
 func (p *Pool) conditionsShowEarlyStop() bool {
 	failedStep := p.stepOfLastFailure()
 	reachesUpdatingConfig := failedStep.ReportsUpdates()
-	if failedValidation := len(p.Conditions.Blocking()) > 0 && !reachesUpdatingConfig; failedValidation {
+	if len(p.Conditions.Blocking()) > 0 && !reachesUpdatingConfig { // Validation has failed.
 		_, earlierOneGotFurther := p.Conditions.Get(UpdatingConfig)
 		return !earlierOneGotFurther
 	}

@@ -69,7 +69,7 @@ func (p *Pool) JudgeOperator() Operator {
 	if g := p.Params.Generation; g != "" {
 		return Operator{g, "given with --operator-generation"}
 	}
-	if isPlainManifest := p.Object.Rendered(); isPlainManifest {
+	if p.Object.Rendered() { // It is a manifest, and not from a cluster.
 		return Operator{GenerationUnknown, "a manifest without status does not identify the operator"}
 	}
 	if pendingConditionIsStale(p) {

@@ -21,7 +21,7 @@ func (p *Pool) blockPrefix() string {
 		return ""
 	}
 	cause := block.describe(explainedOperator)
-	if stopsNextReconcile := block.Holds(); stopsNextReconcile {
+	if block.Holds() { // It stops the next reconcile.
 		return "Blocked: " + cause + ", and nothing rolls until " + p.endOfBlock(block) + ". After that: "
 	}
 	return capitalize(cause) + "; the pool has been edited since, so the next reconcile may succeed. "

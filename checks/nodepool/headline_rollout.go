@@ -48,7 +48,7 @@ func (p *Pool) runningRolloutSentence(targetPayload string) string {
 		return fmt.Sprintf("The rollout to payload %s continues; a newer change that HyperShift itself made waits for the next rollout.", targetPayload)
 	}
 
-	if specMatchesLastCompletion := p.Outdated == No; specMatchesLastCompletion {
+	if p.Outdated == No { // The spec matches the last completed rollout.
 		return fmt.Sprintf("The pool should keep payload %s of the last completed rollout, so either a change was reverted, or the machine template changed.", targetPayload)
 	}
 

@@ -31,7 +31,7 @@ func (p *Pool) machineCounts(inPlace health.InPlaceUpdate) health.Counts {
 }
 
 func (p *Pool) totalMachines() *int {
-	if workloadDoesNotExist := p.Workload == nil && p.inputHasAllWorkloads(); workloadDoesNotExist {
+	if p.Workload == nil && p.inputHasAllWorkloads() { // The workload does not exist.
 		return new(len(p.Machines))
 	}
 	if p.Rollout.Total == nil {
@@ -46,7 +46,7 @@ func (p *Pool) availableMachines() *int {
 	}
 	// The operator copies the number to the NodePool's status.replicas, and omits a zero.
 	replicas := p.Object.Find("status", "replicas")
-	if hasStatus := len(p.Conditions) > 0; hasStatus && !replicas.Exists() {
+	if len(p.Conditions) > 0 && !replicas.Exists() { // Only a pool with a status has conditions.
 		return new(0)
 	}
 	return replicas.Count()
@@ -57,7 +57,7 @@ func (p *Pool) availableMachines() *int {
 func (p *Pool) desiredReplicas(available *int) *int {
 	onWorkload := p.Rollout.Desired
 	size := poolspec.SizeOf(p.Object)
-	if autoscaled := size.HasLimits(); !autoscaled {
+	if !size.HasLimits() { // The pool is not autoscaled.
 		return cmp.Or(size.Replicas.Count(), onWorkload)
 	}
 	if onWorkload != nil {

@@ -50,7 +50,7 @@ func examinePayloads(p *Pool) Payload {
 // new one is EffectiveHash. The old one is on the MachineDeployment (Deployed) until the rollout starts, and
 // after that only in the NodePool's record of its last rollout (Completed).
 func (p *Pool) oldAndNewPayload() (from, to string) {
-	if rolloutStarted := p.Hashes.Deployed.Value == p.EffectiveHash; rolloutStarted {
+	if p.Hashes.Deployed.Value == p.EffectiveHash { // The rollout has started.
 		return p.Hashes.Completed.Value, p.EffectiveHash
 	}
 	return p.Hashes.Deployed.Value, p.EffectiveHash

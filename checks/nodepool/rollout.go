@@ -110,7 +110,7 @@ func (p *Pool) inferRolloutFromConditions() {
 	if p.Rollout.Active != Unknown || p.isPausedOrBlocked() {
 		return
 	}
-	if hasEverCompleted := p.Hashes.Completed.Set(); !hasEverCompleted {
+	if !p.Hashes.Completed.Set() { // No rollout has ever completed.
 		return // a new pool's first machines are not a rollout
 	}
 	if c, _ := p.upToDateCondition(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {

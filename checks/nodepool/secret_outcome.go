@@ -89,7 +89,7 @@ func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretO
 
 // outcomeOfUnmaintainedDeployed handles the Secrets of the deployed payload when another is the effective one.
 func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secretOutcome {
-	if editedDuringRollout := w.State == SupersededRollout; editedDuringRollout {
+	if w.State == SupersededRollout { // The pool was edited during a rollout.
 		return secretOutcome{Fate: Kept, because: "the operator cleans up this Secret once " + sp.pool.WorkloadName() + " no longer references it"}
 	}
 	return secretOutcome{Fate: Kept, because: "the operator keeps this Secret because " + sp.pool.WorkloadName() + " references it, but does not refresh it"}

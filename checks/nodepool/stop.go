@@ -51,7 +51,7 @@ func (p *Pool) whereNextReconcileStops() reconcile.Stop {
 
 	var first reconcile.Stop
 	for _, stop := range stops {
-		if isEarlier := reconcile.First(first.Step, stop.Step) != first.Step; isEarlier {
+		if reconcile.First(first.Step, stop.Step) != first.Step { // This stop comes earlier.
 			first = stop
 		}
 	}

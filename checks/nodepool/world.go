@@ -60,7 +60,7 @@ type machines struct {
 
 // workloadNeedsNoWrite reports whether generation A has nothing to write to the workload.
 func (w *World) workloadNeedsNoWrite() bool {
-	if platformHasNoMachines := w.None; platformHasNoMachines {
+	if w.None { // The platform has no machines.
 		return w.currentIsCompleted()
 	}
 	return w.currentIsDeployed() && !w.Rewrite

@@ -32,7 +32,7 @@ func (p *Pool) compareScaleSetModel() {
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
-	if countsAreKnown := oldModelCount > 0 && p.comparison.countedAllOutdated; !countsAreKnown {
+	if oldModelCount <= 0 || !p.comparison.countedAllOutdated { // The counts are unknown.
 		p.comparison.providerIsUpdating = true
 		p.Rollout.UpToDate = nil
 		p.Rollout.Old = nil

@@ -68,7 +68,7 @@ func (c *Comparison) partCoveredBy(base, head *Side) *Side {
 // only manifests. Such files may have existed all along.
 func (c *Comparison) withoutUncoveredFiles(base, head *Side) *Side {
 	currentPinOmitsFiles := c.Pinned != nil && !c.Pinned.coversAllFiles
-	if omitsFiles := currentPinOmitsFiles || base.coversOnlyManifests; !omitsFiles {
+	if !currentPinOmitsFiles && !base.coversOnlyManifests {
 		return head
 	}
 

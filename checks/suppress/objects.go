@@ -71,7 +71,7 @@ func (s Suppressor) locateAmongClusters(f *model.Finding) locatedObject {
 		found.aliases = identity.Aliases(candidates[0])
 	}
 	// A finding about a deleted pool refers to it without an API version.
-	if isAboutDeletedPool := f.Object.APIVersion == ""; isAboutDeletedPool {
+	if f.Object.APIVersion == "" { // The finding is about a deleted pool.
 		return found // the pool's old annotations do not allow its deletion
 	}
 	manifests := lists.Map(candidates, s.Identities.Version) // of each, the version whose annotations count

@@ -149,7 +149,7 @@ func DivergingFolders(a, b *Object) (one, other string, ok bool) {
 // folderSegments splits the path of the folder that an object was read from.
 func folderSegments(o *Object) []string {
 	segments := strings.Split(o.Origin.File, "/")
-	if isRendered := len(o.Sources) > 0; isRendered {
+	if len(o.Sources) > 0 { // It was rendered from other files.
 		return segments // Its origin is taken for a folder, such as that of a kustomization.
 	}
 	return segments[:len(segments)-1]

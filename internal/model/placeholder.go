@@ -94,7 +94,7 @@ func unsubstitutedFinding(list []Placeholder) Finding {
 	f := placeholderRule().Finding("the manifests contain variables: " + strings.Join(parts, "; "))
 	f.Position = list[0].Position
 	// The usual advice is to use --set, which this user has done already.
-	if onlyOverriddenByFlux := len(kept) > 0 && len(parts) == 1; onlyOverriddenByFlux {
+	if len(kept) > 0 && len(parts) == 1 { // Only Flux overrides it.
 		f.Fix = &Fix{Description: "remove the value from --set and --set-from, or change it in Flux's postBuild source"}
 	}
 	return *f

@@ -67,7 +67,7 @@ func (s *Scope) markUnreported() {
 	usedBySelected := s.deps.Used(selected...)
 
 	// Every pool depends on the controllers, although it has no reference to them.
-	if upgradesController := slices.ContainsFunc(controllerChanges(s.orderedOutcomes), isInSelectedUnit); upgradesController {
+	if slices.ContainsFunc(controllerChanges(s.orderedOutcomes), isInSelectedUnit) { // The change upgrades a controller.
 		for _, pool := range s.refsWhere(func(o *apply.Outcome) bool { return kinds.OwnsMachines(o.GroupKind) }) {
 			s.affected[pool] = true
 			usesSelected[pool] = true
@@ -95,7 +95,7 @@ func (s *Scope) markUnreported() {
 func (s *Scope) namespacesLosingSharedData() map[string]bool {
 	namespaces := map[string]bool{}
 	for _, o := range s.orderedOutcomes {
-		if belongsToOtherScope := s.unreported[o.Reference]; belongsToOtherScope && losesData(o) {
+		if s.unreported[o.Reference] && losesData(o) { // An unreported object belongs to another scope.
 			namespaces[o.Namespace] = true
 		}
 	}

@@ -28,7 +28,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 
 	headUnits, baseUnits := c.selectedUnits()
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
-	if headIsPlain := head.Plain != nil && len(headUnits) == 0; headIsPlain {
+	if head.Plain != nil && len(headUnits) == 0 { // The head has only plain manifests.
 		if len(baseUnits) == 0 && !c.plainHeadNeedsOutcomes() {
 			c.Scopes = []*Scope{{Desired: plainManifestsAsApplied(head.Plain, c.storedObjects()), Base: c.storedObjects()}}
 			c.Stats = head.Stats()

@@ -179,7 +179,7 @@ func (c *Change) editsFilesOfChild(u *target.Unit) bool {
 		files = slices.Concat(files, u.InputFiles)
 	}
 	for _, provider := range u.Providers {
-		if isParent := provider == u.Parent; !isParent {
+		if provider != u.Parent {
 			files = append(files, provider.InputFiles...)
 		}
 	}

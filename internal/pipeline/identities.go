@@ -51,7 +51,7 @@ func (c *Change) reportedOutcomes() map[*apply.Outcome]bool {
 	reported := map[*apply.Outcome]bool{}
 	for _, managementCluster := range c.Scopes {
 		for _, o := range managementCluster.orderedOutcomes {
-			if isOnlyContext := managementCluster.unreported[o.Reference]; isOnlyContext {
+			if managementCluster.unreported[o.Reference] { // It is only context.
 				continue
 			}
 			reported[o] = true
@@ -85,7 +85,7 @@ func (c *Change) definitionsWithSameNames() []identity.Object {
 			continue
 		}
 		o := identity.Object{Cluster: ClusterOfDefinition(u), New: u.Definition.Object}
-		if isNamedByFilename := u.SelectedOnEitherSide(); isNamedByFilename {
+		if u.SelectedOnEitherSide() { // It is named by --filename.
 			o.Reported = !c.ChangedOnly || unitOrDeliveryChanges(u)
 		}
 		if old := u.OtherSide; old != nil && old.Definition != nil {
@@ -94,7 +94,7 @@ func (c *Change) definitionsWithSameNames() []identity.Object {
 		all = append(all, o)
 	}
 	for _, u := range c.Units.Base {
-		if isRemoved := u.OtherSide == nil; isRemoved && u.Definition != nil {
+		if u.OtherSide == nil && u.Definition != nil { // A unit without another side is removed.
 			all = append(all, identity.Object{Cluster: ClusterOfDefinition(u), Old: u.Definition.Object, Reported: u.Selected})
 		}
 	}

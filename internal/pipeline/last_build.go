@@ -133,7 +133,7 @@ func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex
 		failing = stillFailing
 
 		// The searches for dependencies run ahead of the search for the base, which visits a commit last.
-		if isSearchForBase := g == h.base; isSearchForBase {
+		if g == h.base { // This is the search for the base.
 			delete(h.graphs, commit)
 		}
 	}

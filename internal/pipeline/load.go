@@ -123,7 +123,7 @@ func (s *Side) renderWithPipes(ctx context.Context, o Options, streamed Streamed
 		if err := s.addGraph(ctx, o.Renderer(), inputWithoutFiles(streamed.objectsOf(pipes...))); err != nil {
 			return err
 		}
-		if hasOnlyPipes := len(s.Graphs) == 1; hasOnlyPipes {
+		if len(s.Graphs) == 1 { // The input has only pipes.
 			// This graph reads no file, so it takes the counts of what was read from the stream.
 			s.Graphs[0].Stats = streamed.Objects.Stats()
 		}

@@ -156,7 +156,7 @@ func definitionOrAncestorChanges(u *target.Unit) bool {
 		if u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object) {
 			return true
 		}
-		if getsOtherParent := u.ParentUnit != nil && u.ParentUnit.OtherSide != u.OtherSide.ParentUnit; getsOtherParent {
+		if u.ParentUnit != nil && u.ParentUnit.OtherSide != u.OtherSide.ParentUnit { // It gets another parent.
 			return true
 		}
 	}

@@ -29,7 +29,7 @@ func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 
 	var rebuilt []*render.Unit
 	for _, u := range units {
-		if isPlainManifests := u.Definition == nil; isPlainManifests {
+		if u.Definition == nil { // These are plain manifests.
 			rebuilt = append(rebuilt, s.extractLabeledUnits(u, cluster)...)
 		}
 	}

@@ -89,7 +89,7 @@ func (p *partition) newIndex() *nameIndex {
 	}
 	for i, copies := range p.objects {
 		x.byName[copies.name()] = i
-		if installsController := p.targets.controllerInstalledBy[copies.name()] != ""; installsController {
+		if p.targets.controllerInstalledBy[copies.name()] != "" {
 			x.shared = append(x.shared, i)
 		}
 		category := manifest.ContentOf(copies.name().GroupKind)

@@ -83,7 +83,7 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 				return nil, err
 			}
 		}
-		if hadOnlyArchives := len(l.named) == 0; hadOnlyArchives {
+		if len(l.named) == 0 { // It had only archives.
 			continue
 		}
 		if err := out.addRepository(ctx, s.renderer(ctx, l), l.revisionInput(head, headTree), l.revisionInput(base, baseTree), ref); err != nil {

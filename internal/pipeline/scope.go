@@ -95,7 +95,7 @@ func UnreadableFieldDigests(rendered target.DeliveredObject) map[string]string {
 		fieldDigest := unreadable.Token
 		// A field without a digest of its own has an abbreviation of releaseDigest. That is of no use
 		// here, because it also changes when a pool is merely scaled.
-		if hasOwnDigest := !strings.HasPrefix(releaseDigest, fieldDigest); hasOwnDigest {
+		if !strings.HasPrefix(releaseDigest, fieldDigest) { // The field has a digest of its own.
 			digests[unreadable.Field] += fieldDigest
 		}
 	}

@@ -62,7 +62,7 @@ func renderUnitStates(order apply.SyncOrder, head *target.Unit) (states []UnitSt
 		return nil, nil
 	}
 	base := head.OtherSide
-	if onlyFilesChange := len(order.Inputs(base)) == 1; onlyFilesChange || !mayDeliverMachines(base) && !mayDeliverMachines(head) {
+	if len(order.Inputs(base)) == 1 || !mayDeliverMachines(base) && !mayDeliverMachines(head) { // With a single input, only files change.
 		return nil, nil
 	}
 

@@ -29,7 +29,7 @@ func (c *Change) ChangedSkippedUnits() []*render.Unit {
 }
 
 func (c *Change) skippedContentChanges(u *target.Unit) bool {
-	if baseIsClusterOrDump := c.BaseIsPlain(); baseIsClusterOrDump {
+	if c.BaseIsPlain() { // The base is a cluster or a dump.
 		return !isUnchangedInCluster(u, c.base.Plain)
 	}
 	isAddedOrRemoved := u.OtherSide == nil // OtherSide is the same unit in the other revision

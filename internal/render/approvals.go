@@ -76,7 +76,7 @@ func (r *Recipe) RecordField(v model.Value, except ...string) {
 	}
 
 	r.Approval().Add(withoutSecrets)
-	if hasVariables := len(def.Placeholders) > 0; hasVariables { // Their values may have been left out above.
+	if len(def.Placeholders) > 0 { // Their values may have been left out above.
 		r.RecordInput(manifest.Canonical(v, except...))
 	}
 }
@@ -113,7 +113,7 @@ var FluxSchedulingFields = []string{
 // source is this repository. It identifies another one by URL and revision (see RecordRemote), so that
 // it is valid whether or not that repository can be downloaded.
 func (r *Recipe) RecordSourceContent(s *Source, texts ...string) {
-	if isThisRepository := s.Own; isThisRepository {
+	if s.Own { // It is this repository.
 		r.Approval().Add(texts...)
 	} else {
 		r.RecordInput(texts...)

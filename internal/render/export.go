@@ -157,7 +157,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 // withOriginIn returns o with the file names that the user sees, and with the unit that applies it.
 func (g *Graph) withOriginIn(u *Unit, o *Object) *Object {
 	template := o.Origin.Template
-	if isLocalHelmTemplate := template != "" && template == o.Origin.File; isLocalHelmTemplate {
+	if template != "" && template == o.Origin.File { // It is the template of a local chart.
 		template = g.Display(template)
 	}
 	o = o.Relabel(g.positionFile)

@@ -71,7 +71,7 @@ func foldPrint(match []string) string {
 	format = formatVerb.ReplaceAllStringFunc(format, func(verb string) string {
 		next := operands[0]
 		operands = operands[1:]
-		if isLiteral := strings.HasPrefix(next, `"`); isLiteral {
+		if strings.HasPrefix(next, `"`) { // It is a literal.
 			return strings.Trim(next, `"`)
 		}
 		remaining = append(remaining, next)

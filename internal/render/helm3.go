@@ -92,7 +92,7 @@ func (n *node) helm3Copy() *node {
 func (n *node) helm3CopyOfRelease() *node {
 	copied := *n
 	copied.helm3 = true
-	if pointsToItself := n.topUnit == n; pointsToItself {
+	if n.topUnit == n {
 		copied.topUnit = &copied
 	}
 	n.Graph.plan(&copied)

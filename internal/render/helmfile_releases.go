@@ -68,7 +68,7 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 
 // mayHideReleases reports whether the template of a document may produce releases that its YAML does not list.
 func mayHideReleases(document model.Value) bool {
-	if hasDuplicateKeys := document.Repeated(); hasDuplicateKeys {
+	if document.Repeated() { // It has duplicate keys.
 		return true // Both branches of an `if` may have set the same key.
 	}
 

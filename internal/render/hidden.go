@@ -56,7 +56,7 @@ func HiddenInputsDiffer(base, head *Unit) bool {
 
 func (r *Recipe) hiddenValuesMayReachMachines(out *Output) bool {
 	content := out.Content()
-	if isLocal := !r.Remote; isLocal && !r.rendersOnlyAnAddOn(out) {
+	if !r.Remote && !r.rendersOnlyAnAddOn(out) {
 		content |= r.Content // The files also show the kinds that other values may switch on.
 	}
 	const fluxOrArgoObjects = manifest.Definitions
@@ -107,7 +107,7 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 			continue // That gap changes with the hidden values too.
 		}
 		for _, link := range unrendered.Listed {
-			if isCustomKind := link.Group != ""; isCustomKind || link.Name == ComputedName {
+			if link.Group != "" || link.Name == ComputedName { // A link with a group is to a custom kind.
 				links = append(links, link)
 			}
 		}

@@ -174,11 +174,11 @@ func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 			}
 		}
 		for _, name := range n.inputFiles {
-			if isReadByUnitInGraph := g.fileUsage().read[name]; isReadByUnitInGraph {
+			if g.fileUsage().read[name] { // A unit in the graph reads it.
 				continue
 			}
 			// Adding an unchanged file would alter the gap's digest, which users' existing approvals must match.
-			if differsBetweenRevisions := g.Tree.ID(name) != g.Other.ID(name); differsBetweenRevisions {
+			if g.Tree.ID(name) != g.Other.ID(name) { // It differs between the revisions.
 				gap.MayRead.Files = append(slices.Clip(gap.MayRead.Files), name)
 			}
 		}

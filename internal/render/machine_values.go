@@ -86,10 +86,10 @@ func (g *Graph) findsMachineValues(l lookup) bool {
 }
 
 func (n *node) isFileOfMachineValues(name string) bool {
-	if isKustomization := kustomize.IsFile(name); isKustomization {
+	if kustomize.IsFile(name) {
 		return false
 	}
-	if isTemplateOrExample := n.isOnlyChartContent(name) && path.Base(name) != "values.yaml"; isTemplateOrExample {
+	if n.isOnlyChartContent(name) && path.Base(name) != "values.yaml" { // It is a template or an example.
 		return false
 	}
 	file := n.Graph.Manifests(name)

@@ -93,7 +93,7 @@ func (out *Output) finish(namespace, digest string) {
 // needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App whose
 // name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
-	if isCoreKind := gk.Group == ""; isCoreKind || gk == manifest.KappApp {
+	if gk.Group == "" || gk == manifest.KappApp { // The core kinds have no group.
 		return false
 	}
 	return kinds.RoleOf(gk) != kinds.NodeManager // such as Karpenter, whose objects are not evaluated

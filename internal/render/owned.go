@@ -77,7 +77,7 @@ var nonPathFields = []string{"values", "valuesObject", "patches", "postRenderers
 
 // ownNamedFiles records the files that the unit's Flux or Argo CD object names, and that are not yet inputs.
 func (r *Recipe) ownNamedFiles() {
-	if onlyEmbedsObjects := r.Unwrapped; onlyEmbedsObjects { // as a ManifestWork does
+	if r.Unwrapped { // It only embeds objects, as a ManifestWork does.
 		return // the embedded objects name their own files
 	}
 	var named []string

@@ -30,7 +30,7 @@ func (gap Gap) WithEdits(edits kustomize.PartEdits, built []*model.Object) Gap {
 	if slices.ContainsFunc(edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut && editShowsPools(e) }) {
 		parts := []string{gap.Digests.edits}
 		for _, o := range built {
-			if mayMatterToPools := manifest.ContentOf(o.GroupKind()) != 0; mayMatterToPools {
+			if manifest.ContentOf(o.GroupKind()) != 0 { // It may matter to pools.
 				parts = append(parts, manifest.Canonical(o.Value))
 			}
 		}

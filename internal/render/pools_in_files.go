@@ -32,7 +32,7 @@ type poolsInFileKey struct{ name, id string }
 func (g *Graph) contentShowsPools(name string) bool {
 	f := g.Manifests(name)
 	isValidYAML := f != nil && f.Err == nil
-	if hasOnlyObjects := isValidYAML && len(f.Other) == 0; hasOnlyObjects {
+	if isValidYAML && len(f.Other) == 0 { // The file has only objects.
 		return slices.ContainsFunc(f.Objects, showsPool)
 	}
 

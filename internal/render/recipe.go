@@ -49,7 +49,7 @@ func (r *Recipe) AddGap(g Gap) {
 // FillVariables substitutes the variables that the user gave, and notes those that have no value.
 func (r *Recipe) FillVariables() {
 	g := r.Graph
-	if substitutionIsOff := g.Variables == nil; substitutionIsOff {
+	if g.Variables == nil { // Substitution is off.
 		return
 	}
 	r.AddStep(func(out *Output) {

@@ -41,7 +41,7 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
 		failures := lists.FilterMap(trialsByChart[n.lastChart()], (*node).exceededLimit)
-		if allTrialsFailed := len(failures) == trialReleases; allTrialsFailed {
+		if len(failures) == trialReleases { // All trials have failed.
 			n.failLikeTrial(failures[0])
 		} else {
 			build(n)

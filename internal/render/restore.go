@@ -140,7 +140,7 @@ func (n *node) dependencies() []*node {
 func (g *Graph) restore(n, old *node) {
 	copied := *old // the earlier graph may plan its node again
 	n.lastGoodBuild = &copied
-	if isPlainFolder := !n.isDefined(); isPlainFolder {
+	if !n.isDefined() { // It is a plain folder.
 		g.dropUnitsIncludedIn(n, old)
 	}
 }

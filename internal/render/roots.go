@@ -57,7 +57,7 @@ func (r *Recipe) rootInSource(url, neededPath string) (root string, found bool) 
 	if root == "." || !slices.Contains(g.RemoteURLs, url) {
 		return root, found
 	}
-	if isWorkTree := g.Roots[0] == "."; isWorkTree && !g.rootEvidenceOf(g.Tree, root).copiesTop {
+	if g.Roots[0] == "." && !g.rootEvidenceOf(g.Tree, root).copiesTop { // The root "." is the work tree.
 		return ".", g.hasPath(".", neededPath)
 	}
 	return root, found

@@ -55,7 +55,7 @@ func (g *Graph) isFromSelectedFile(p providedObject) bool {
 	if g.anySelected(p.Files()) {
 		return true
 	}
-	if knowsAllItsFiles := len(p.Sources) > 0; knowsAllItsFiles {
+	if len(p.Sources) > 0 { // All its files are known.
 		return false
 	}
 	// The output of a template or generator may come from any input of its unit.

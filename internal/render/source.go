@@ -94,7 +94,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	if s.Own && g.Ignored(dir) {
 		r.isIgnored = true
 	}
-	if hasKustomization := kustomize.File(s.Tree, dir) != ""; !hasKustomization {
+	if kustomize.File(s.Tree, dir) == "" { // The folder has no kustomization.
 		s.Tree.NeedAll(dir) // Helm or the controller reads the whole folder, so every submodule in it is needed.
 		s.noteSubmodulesIn(dir)
 	}
@@ -107,7 +107,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	}
 	// A folder that the change adds is not an error in the base: it had no objects yet.
 	isBase := g.Prefix != "" && s.IsRenderedRevision() // positions in the base start with its ref, such as "main:"
-	if isAddedByChange := isBase && g.otherRevisionHas(dir); !isAddedByChange {
+	if !isBase || !g.otherRevisionHas(dir) {           // The change does not add the folder.
 		r.addMissingFolderToApproval(dir)
 		r.AddGap(r.missingFolderGap(s, name, dir))
 	}
@@ -116,7 +116,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 
 func (r *Recipe) missingFolderGap(s *Source, name, dir string) Gap {
 	remedy := "correct the path, or remove the " + kindName(r.node.id) + ", which may delete everything that it has applied"
-	if isLocalCopy := !s.IsRenderedRevision() && !s.Exact(); isLocalCopy {
+	if !s.IsRenderedRevision() && !s.Exact() { // It is a local copy.
 		remedy = "check out that folder in the copy that --source names, or correct the path"
 	}
 	gap := NewGap("its path "+name+" does not exist", remedy)

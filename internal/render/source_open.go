@@ -120,7 +120,7 @@ func (r *Recipe) openOwnRepository(src GitSource, url, root string) *Source {
 }
 
 func (r *Recipe) downloadOtherRepository(src GitSource) (*revision.Tree, error) {
-	if userDeclinesDownload := r.IsExcluded(); userDeclinesDownload {
+	if r.IsExcluded() { // The user has declined the download.
 		return nil, fetch.ErrDisabled
 	}
 	if r.postpone(src) {

@@ -109,7 +109,7 @@ type storedSummaryKey string
 
 // storeSummary stores the summary of a rendered unit, if it is an add-on.
 func (j *Job) storeSummary(cacheKey string) {
-	if isAlreadyStored := j.summary != nil; isAlreadyStored || !j.usesSummaries() {
+	if j.summary != nil || !j.usesSummaries() {
 		return
 	}
 	OncePerRenderer(j.Graph, storedSummaryKey(cacheKey), func() bool {
@@ -159,7 +159,7 @@ func (out *Output) summary() *summary {
 	}
 	var objects []summaryEntry
 	for _, gap := range out.Gaps {
-		if isOutputIncomplete := gap.Cause != MattersIfChanged; isOutputIncomplete {
+		if gap.Cause != MattersIfChanged { // The output is incomplete.
 			return nil
 		}
 		if IsUntracedAddOn(gap) {

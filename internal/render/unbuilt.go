@@ -102,7 +102,7 @@ func (n *node) stopsRealTool(gap Gap) bool {
 
 	g := n.Graph
 	file := g.Manifests(gap.File)
-	if hasSyntaxError := file != nil && file.Err != nil && !file.Template; hasSyntaxError {
+	if file != nil && file.Err != nil && !file.Template { // The file has a syntax error.
 		return true
 	}
 	// Any other fault may come from a file that only this clone lacks.

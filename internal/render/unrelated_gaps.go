@@ -75,7 +75,7 @@ func (u *Unit) whyClaimFails(gap *Gap) string {
 }
 
 func (u *Unit) refutationNote() string {
-	if unbuiltChildrenMayHavePools := u.lostPools().any(); unbuiltChildrenMayHavePools {
+	if u.lostPools().any() { // Its unbuilt children may have pools.
 		return leadsToPoolsNote
 	}
 	return showsPoolsNote

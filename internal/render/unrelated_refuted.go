@@ -46,7 +46,7 @@ func (u *Unit) RefuteByPeer(peer *Unit) {
 func (u *Unit) refutePartsByPeer(peer *Unit) {
 	for i := range u.Gaps {
 		gap := &u.Gaps[i]
-		if isExcludedNamedPart := gap.Excluded && gap.Name != ""; !isExcludedNamedPart {
+		if !gap.Excluded || gap.Name == "" {
 			continue
 		}
 		if !peer.ShowsPools() {

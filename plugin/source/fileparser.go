@@ -47,7 +47,7 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		Ytt:           bytes.Contains(text, []byte(manifest.YttMarker)),
 		SkipRendering: bytes.Contains(text, []byte("+argocd:skip-file-rendering")),
 	}
-	if isFromFile := line > 0; isFromFile && p.needsStream(name, text) {
+	if line > 0 && p.needsStream(name, text) { // Only a text from a file has a line.
 		p.parseAsStream(f, name, text)
 	} else {
 		p.parseDocuments(f, name, text, line)
@@ -131,7 +131,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	if c.err != nil {
 		recordError(f, name, c.err, alwaysRelevant)
 	}
-	if isManifest := c.out.stats.Documents > 0; !isManifest {
+	if c.out.stats.Documents <= 0 { // It is no manifest.
 		f.Other = append(f.Other, d.Value)
 	}
 

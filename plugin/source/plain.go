@@ -34,10 +34,10 @@ func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 		return streamed, err
 	}
 
-	if foundValues := o.Variables.adoptPostBuildValues(streamed.Objects); foundValues {
+	if o.Variables.adoptPostBuildValues(streamed.Objects) { // It has found values.
 		return loadPlainManifests(ctx, o)
 	}
-	if looksForFluxOrArgoOwners := o.Follow; looksForFluxOrArgoOwners {
+	if o.Follow { // The run looks for owners in Flux or Argo CD.
 		return o.withTrackedObject(ctx, streamed), nil
 	}
 	return streamed, nil
@@ -62,7 +62,7 @@ func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Stream
 		return streamed // dropped kinds are not checked for errors
 	}
 	for _, tracked := range unfiltered.Objects.Every() {
-		if namesItsOwner := inventory.MayNameUnit([]*model.Object{tracked}); namesItsOwner {
+		if inventory.MayNameUnit([]*model.Object{tracked}) {
 			isRedundant := func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD }
 			unfiltered.Objects = unfiltered.Objects.Without(isRedundant)
 			return unfiltered

@@ -55,7 +55,7 @@ func remove(f *module.File, r hcl.Range) []model.Edit {
 	if blankLineAbove(f.Source, r.Start.Line) && endsParagraph(rest) {
 		r.Start.Line-- // Leave neither two blank lines in a row, nor one before a closing brace.
 	}
-	if endsWithNewline := r.End.Byte+len(after) < len(f.Source); endsWithNewline {
+	if r.End.Byte+len(after) < len(f.Source) { // The line ends with a newline.
 		r.End = hcl.Pos{Line: r.End.Line + 1, Column: 1}
 	}
 	return []model.Edit{Replace(r, "")}

@@ -100,7 +100,7 @@ func (n *Node) mirroredArgument(name string, written *Value) *Value {
 	if effective == nil {
 		effective = untainted
 	}
-	if nothingIgnored := effective == written; nothingIgnored {
+	if effective == written { // Nothing is ignored.
 		return written
 	}
 	return effective.withTaint(intersect(n.Replacement(), written.totalTaint()))

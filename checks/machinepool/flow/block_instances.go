@@ -42,7 +42,7 @@ func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []bloc
 
 	list := i.taintsOf(e, forEach)
 	name := iteratorName(dynamic)
-	if countUnknown := count == 0; countUnknown || count > iterationLimit {
+	if count == 0 || count > iterationLimit { // A count of 0 is unknown.
 		return []blockInstance{{e.bind(name, iteratorValue(list, list.element())), exists}}
 	}
 

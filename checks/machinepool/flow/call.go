@@ -81,7 +81,7 @@ func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repeti
 // depend on any of its arguments.
 func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	if v, ok := i.remoteModuleOutputs[c.Name]; ok {
-		if inProgress := v == nil; inProgress {
+		if v == nil { // Its evaluation is in progress.
 			return i.valueForReferenceCycle(c.Block.Body)
 		}
 		return v
@@ -90,7 +90,7 @@ func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	i.remoteModuleOutputs[c.Name] = nil
 	t, _ := i.evalRepetition(c.Repetition)
 	for _, a := range module.SortedAttributes(c.Block.Body) {
-		if setsVariable := c.Arguments[a.Name] != nil; setsVariable {
+		if c.Arguments[a.Name] != nil { // The call sets the variable.
 			t = join(t, i.taintsOf(nil, a.Expr).totalTaint())
 		}
 	}

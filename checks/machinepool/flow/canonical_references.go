@@ -27,7 +27,7 @@ func (s *canonicalWriter) writeReference(i *moduleInstance, t hcl.Traversal, tem
 	if root == "data" || root == "module" {
 		address += "." + stepName(t, 2)
 	}
-	if isCycle := s.inProgress[address]; isCycle {
+	if s.inProgress[address] { // The references form a cycle.
 		return
 	}
 	s.inProgress[address] = true

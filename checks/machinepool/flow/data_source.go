@@ -35,7 +35,7 @@ func (n *Node) dataSourceAttribute(name string) *Value {
 // and through depends_on, which defers the read until a changed dependency is applied.
 func (n *Node) dataSourceTaint() Taint {
 	maxCertainty := Maybe
-	if argumentsDecideResult := n.factsCertainty == Yes && n.typeFacts.Reads; argumentsDecideResult {
+	if n.factsCertainty == Yes && n.typeFacts.Reads { // The arguments decide the result.
 		maxCertainty = Yes
 	}
 	t := n.effectiveArguments().totalTaint().atMost(maxCertainty)

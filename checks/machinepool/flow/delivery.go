@@ -138,7 +138,7 @@ func launchTargets(v *Value) []*Node {
 // limitByTemplateVersion lowers the certainty of inTemplate, the delivery in the launch template,
 // unless the group certainly uses the newest version of that template.
 func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, template *Node, inTemplate delivery) delivery {
-	if hasVersions := launchRef.Version != ""; !hasVersions {
+	if launchRef.Version == "" {
 		if n.newMembersIgnore(path) {
 			return n.staleByIgnoreChanges(path, inTemplate.dependencyPath)
 		}

@@ -73,7 +73,7 @@ func evalFlatten(v *Value) *Value {
 		out.listings = intersectListings(out.listings, element.listings)
 		element = element.element()
 	}
-	if reachedInnermost := !element.isList; reachedInnermost {
+	if !element.isList { // This is the innermost element.
 		out.listings = intersectListings(out.listings, element.listings)
 	}
 	out.anyElement = element
@@ -92,7 +92,7 @@ func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args 
 	} else {
 		out = collection.element().withTaint(i.taintPassedByConditionOrIndex(key.totalTaint()))
 	}
-	if hasDefault := len(args) > 2; hasDefault {
+	if len(args) > 2 { // The call has a default.
 		out = union(out, args[2])
 	}
 	return out

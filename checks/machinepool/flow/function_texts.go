@@ -42,7 +42,7 @@ func (i *moduleInstance) evalSubstr(e *env, name string, x *hclsyntax.FunctionCa
 // impureTaint marks the result of a call such as timestamp() as depending on the pseudo-input Impure.
 func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
 	bit := i.run.trackedInputBits[Impure]
-	if isTracked := bit != 0; !isTracked {
+	if bit == 0 { // The input is not tracked.
 		return Taint{}
 	}
 	t := Taint{yes: bit}

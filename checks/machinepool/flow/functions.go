@@ -109,7 +109,7 @@ func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExp
 			args[n] = args[n].mapTaints(asIndirectDependency)
 		}
 	}
-	if allUntainted := !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }); allUntainted {
+	if !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }) {
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {

@@ -117,7 +117,7 @@ func (i *moduleInstance) output(name string) *Value {
 		return untainted
 	}
 	if v, ok := i.outputs[name]; ok {
-		if inProgress := v == nil; inProgress {
+		if v == nil { // Its evaluation is in progress.
 			return i.valueForReferenceCycle(o.Value.Expr)
 		}
 		return v

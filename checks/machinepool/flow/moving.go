@@ -30,7 +30,7 @@ func (n *Node) selfChangeTaint(attribute string) Taint {
 	if n.typeFacts == nil {
 		return Taint{}
 	}
-	if tracksMoving := n.instance.run.trackedInputBits[Moving] != 0; !tracksMoving {
+	if n.instance.run.trackedInputBits[Moving] == 0 {
 		return Taint{}
 	}
 	var t Taint

@@ -37,7 +37,7 @@ func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Va
 		return v
 	}
 	input := i.run.soleTrackedInput
-	if isBootstrapPayload := input.Form != 0; isBootstrapPayload {
+	if input.Form != 0 { // It is the bootstrap payload.
 		v = i.refinePayloadForm(e, expr, v)
 	}
 	bit := i.run.trackedInputBits[input.Name]

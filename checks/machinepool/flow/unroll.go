@@ -35,7 +35,7 @@ func (i *moduleInstance) unrollFor(outer *env, loop *hclsyntax.ForExpr, collecti
 	elements := collection.ElementIterator()
 	for index := 0; elements.Next(); index++ {
 		key, _ := elements.Element()
-		if keyKnown := i.addIteration(result, variables.bindTo(index, key), loop); !keyKnown {
+		if !i.addIteration(result, variables.bindTo(index, key), loop) { // The key is unknown.
 			return nil, false
 		}
 	}
@@ -50,7 +50,7 @@ func isTooLongToUnroll(outer *env, loop *hclsyntax.ForExpr, count int) bool {
 	if count*outer.nestedIterations() > nestedIterationLimit {
 		return true
 	}
-	if buildsObject := loop.KeyExpr != nil; buildsObject {
+	if loop.KeyExpr != nil { // The loop builds an object.
 		return count > attributeLimit
 	}
 	return count > iterationLimit
@@ -62,11 +62,11 @@ func canUnroll(loop *hclsyntax.ForExpr, collection cty.Value, collectionTaints *
 	if loop.Group { // With "k => v...", several iterations write to one key.
 		return false
 	}
-	if isConstant := collection.IsWhollyKnown() && collectionTaints.totalTaint().None(); isConstant {
+	if collection.IsWhollyKnown() && collectionTaints.totalTaint().None() { // The collection is constant.
 		return true
 	}
 	// The general analysis records how a list of cloud instances is filtered, and unrolling does not.
-	if mayListInstances := len(collectionTaints.listings) > 0; mayListInstances {
+	if len(collectionTaints.listings) > 0 { // It may list instances.
 		return false
 	}
 	buildsObject := loop.KeyExpr != nil

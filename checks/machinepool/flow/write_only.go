@@ -51,7 +51,7 @@ func (n *Node) limitedArgument(block *Value, name string) *Value {
 	argument := block.fields[name]
 	versionName := n.writeOnlyVersionArgument(name)
 	if versionName == "" {
-		if mayBeNestedBlocks := argument.isList; mayBeNestedBlocks {
+		if argument.isList { // It may be nested blocks.
 			return n.limitWriteOnlyTaints(argument)
 		}
 		return argument
@@ -70,7 +70,7 @@ func (n *Node) whyArgumentIsStale(input inputSet) (why string, at hcl.Range) {
 	arguments := n.writtenArguments().fields
 	for _, name := range sortedKeys(arguments) {
 		mayReadInput := arguments[name].totalTaint().certainty(input) != No
-		if isApplied := n.Argument(name).certainty(input) != No; isApplied || !mayReadInput {
+		if n.Argument(name).certainty(input) != No || !mayReadInput {
 			continue
 		}
 		if version := n.writeOnlyVersionArgument(name); version != "" && !n.Ignores(name) {

@@ -72,7 +72,7 @@ func (w *orderWalker) order(n Node) Ordering {
 	case *hclsyntax.LiteralValueExpr, *hclsyntax.TupleConsExpr, *hclsyntax.ObjectConsExpr:
 		return Ordering{Order: Stable}
 	case *hclsyntax.ForExpr:
-		if buildsMap := e.KeyExpr != nil; buildsMap {
+		if e.KeyExpr != nil { // It builds a map.
 			return Ordering{Order: Stable}
 		}
 		return w.iterationOrder(Node{n.Frame, e.CollExpr})

@@ -33,10 +33,10 @@ func (w *walker) applyStepToAll(list []Alternative, s hcl.Traverser) []Alternati
 // applyStep returns the alternatives for one attribute or index of a. If it cannot look into the
 // expression, it appends the step to it. a.At(x) is a with the expression x, and expand resolves that further.
 func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
-	if isUnknown := a.Expr == nil; isUnknown {
+	if a.Expr == nil { // The argument is unknown.
 		return a.asUnknown()
 	}
-	if withinLimits := w.enter(); !withinLimits {
+	if !w.enter() { // A limit is reached.
 		return a.asUnknown()
 	}
 	defer w.leave()

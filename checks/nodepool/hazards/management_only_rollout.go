@@ -28,7 +28,7 @@ var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if v := p.Versions; v.Requested.Set() && !v.Completed.Is(v.Requested.Value) {
 		return // the new release brings its own proxy image
 	}
-	if payloadsWereCompared := p.Payload.From != ""; !payloadsWereCompared {
+	if p.Payload.From == "" { // No payloads were compared.
 		noteMissingPayloads(p, out)
 		return
 	}

@@ -116,7 +116,7 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
-		if isInManifests := p.after != p.before; isInManifests { // Only those are for the user to correct.
+		if p.after != p.before { // Only those are for the user to correct.
 			result.Findings = append(result.Findings, ambiguousScalarFindings(p.after)...)
 		}
 	}

@@ -66,7 +66,7 @@ func mayEditPayload(e effect) bool {
 // payloadPending returns whether the base requests another payload than the deployed one. A refused
 // release does not count, because releaseEffects handles it.
 func (p *pool) payloadPending() nodepool.Answer {
-	if conditionsAreCurrent := p.failingStepInBase().ReportsUpdates(); conditionsAreCurrent {
+	if p.failingStepInBase().ReportsUpdates() { // The conditions are current.
 		nextReconcileDeploysPayload := p.explainedBase().WillWrite()
 		return nextReconcileDeploysPayload
 	}

@@ -88,7 +88,7 @@ func (p *pool) refusedReleaseEffects() []effect {
 	if refusal := after.Refusal(); refusal != "" {
 		return []effect{noRollout(refusal + ", so the HyperShift operator applies no change until that is resolved")}
 	}
-	if isDeployed := p.baseHasStatus() && p.newVersion.Is(p.releaseOfNewMachines()); isDeployed {
+	if p.baseHasStatus() && p.newVersion.Is(p.releaseOfNewMachines()) { // The release is already deployed.
 		return nil
 	}
 

@@ -125,7 +125,7 @@ func (p *pool) clusterObjectTriggers() []objectTrigger {
 		{"the SSH key in %s", nodepool.SecretKind, sshSecretName(hc)},
 		{onlyName, nodepool.SecretKind, pullSecretRef.nameIn(hc)},
 	}
-	if hashesCertificates := nodepool.ContentCounts(p.after); !hashesCertificates {
+	if !nodepool.ContentCounts(p.after) { // The hash does not cover the certificates.
 		return append(out, objectTrigger{onlyName, nodepool.ConfigMapKind, trustBundleRef.nameIn(hc)})
 	}
 	for _, name := range lists.Distinct(trustBundleNames(hc)) {

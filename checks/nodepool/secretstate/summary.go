@@ -146,7 +146,7 @@ func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
 		if !exists {
 			return false
 		}
-		if hasExpiry := secret.Marked; hasExpiry {
+		if secret.Marked { // It has an expiry.
 			return false
 		}
 	}

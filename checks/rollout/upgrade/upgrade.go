@@ -86,7 +86,7 @@ func (c Judged) isSubjectOf(r *rollout.Rollout) bool {
 
 func isVerdictFor(pool topology.Owner, r *rollout.Rollout) bool {
 	// Only workers have a name in the topology. The plan may not know the exact kind of the control plane.
-	if isControlPlane := pool.Pool == ""; isControlPlane {
+	if pool.Pool == "" { // It is the control plane.
 		return r.Pool == "" && r.IsControlPlane()
 	}
 	return r.Pool == pool.Pool && r.Kind == pool.Kind

@@ -47,7 +47,7 @@ func NextEdits(in Input, settled bool) []Edit {
 func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	var upgrades []*Edit
 	for i := range edits {
-		if changesTopologyVersion := !edits[i].Version.IsZero(); changesTopologyVersion {
+		if !edits[i].Version.IsZero() { // The edit changes the topology's version.
 			upgrades = append(upgrades, &edits[i])
 		}
 	}

@@ -27,7 +27,7 @@ func (s *editSearch) buildSequence(schedule pinSchedule) ([]Edit, bool) {
 		if !ok {
 			return nil, false
 		}
-		if pathStartsWithRaisedPins := current.pinsRaisedAt == current.stop; pathStartsWithRaisedPins {
+		if current.pinsRaisedAt == current.stop { // The path starts with raised pins.
 			pending.pins = append(pending.pins, s.raisePinsFor(path)...)
 		}
 		edits = pending.appendTo(edits)

@@ -35,7 +35,7 @@ var (
 func ReadHost(o, old *model.Object) (_ Host, usable bool) {
 	host := Host{Labels: labels.Set{}, InUse: hasConsumer(o)}
 	blocked := isBlocked(o)
-	if appliesToLiveObject := old != nil && old != o && !old.Rendered(); appliesToLiveObject {
+	if old != nil && old != o && !old.Rendered() { // The manifest is applied to a live object.
 		host.Labels = labelsKeptByApply(old, o)
 		host.InUse = host.InUse || hasConsumer(old)
 		blocked = blocked || isBlocked(old)

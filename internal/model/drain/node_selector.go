@@ -62,7 +62,7 @@ func (node *simNode) meets(all []requirement) bool {
 func (node *simNode) mayHaveLabels(labels map[string]string) bool {
 	for key, wanted := range labels {
 		value, found := node.object.Labels[key]
-		if has := found && value == wanted; !has && !node.isLabelUnknown(key) {
+		if (!found || value != wanted) && !node.isLabelUnknown(key) {
 			return false
 		}
 	}

@@ -23,7 +23,7 @@ func (in *Installation) addInstallFlags(text string, arguments []model.Value) {
 
 	for name, given := range values {
 		setting := Setting{Text: strings.Join(given, " "), At: argumentWith(name, arguments)}
-		if hasRivalValues := len(slices.Compact(given)) > 1; hasRivalValues {
+		if len(slices.Compact(given)) > 1 { // The values contradict each other.
 			setting.Value = markUnresolved(setting.Text) // Only running the script would show which counts.
 		} else {
 			setting.Value = in.comparableValue(name, setting.Text)

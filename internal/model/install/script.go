@@ -72,7 +72,7 @@ func (v shellVariables) assignAllIn(line string, uses variableTest) {
 	for _, match := range assignment.FindAllStringSubmatch(written, -1) {
 		name := match[1]
 		value := quotes.Replace(match[3])
-		if appends := match[2] != ""; appends {
+		if match[2] != "" { // The command appends.
 			v.set(name, v[name]+v.expand(value))
 		} else {
 			v.assign(name, value, uses)

@@ -71,7 +71,7 @@ func (in *IndirectInputs) WhyMachineRelated(ref, resulting model.Reference) stri
 	if in.hostKindInUse[ref.GroupKind] {
 		return hostReason
 	}
-	if makesSecret := resulting != ref; makesSecret && in.reachesNodes[resulting] {
+	if resulting != ref && in.reachesNodes[resulting] { // Another name means that it makes a Secret.
 		return "a controller turns this object into Secret " + resulting.Name + ", whose content reaches the nodes of a NodePool"
 	}
 	for _, link := range in.productLinksByName[resulting.Name] {

@@ -54,7 +54,7 @@ func RoleOf(gk model.GroupKind) Role {
 	if role, listed := coreRoles[gk]; listed {
 		return role
 	}
-	if isAuxiliary := Purpose(gk) != ""; isAuxiliary {
+	if Purpose(gk) != "" { // It is an auxiliary kind.
 		return Auxiliary
 	}
 	return RoleOfPart(gk)

@@ -43,7 +43,7 @@ func (m mention) meaningOfColon(before, separator string) colonMeaning {
 	case word == "", strings.HasSuffix(word, ":"): // failed to get token: oauth2: ...
 		return colonInSentence
 	case strings.ContainsAny(separator, `"'`): // The name is quoted, but the value is not.
-		if isJSONNumber := isDigits(word) && !m.moreWordsFollow(); isJSONNumber {
+		if isDigits(word) && !m.moreWordsFollow() { // It is a number in JSON.
 			return colonAssignsWord
 		}
 		return colonInSentence // failed to get secret "bootstrap-token": NotFound

@@ -14,7 +14,7 @@ import (
 // A diff hides whatever might be secret (see Hidden). Such a file must keep more, because rules run on it
 // later and need ordinary text such as `format: ignition`. So a value that a diff hides gets a second look.
 func (f Field) Private() bool {
-	if hasRecognizedSecret := ContainsSecret(f.Text) || Report(f.Text) != f.Text; hasRecognizedSecret {
+	if ContainsSecret(f.Text) || Report(f.Text) != f.Text { // It has a recognized secret.
 		return true
 	}
 	return f.Hidden() && !f.isSafeToStore()

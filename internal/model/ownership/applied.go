@@ -135,7 +135,7 @@ func (r *recovery) recoverList(stored, next model.Value, owners fieldOwners) []a
 // mayHaveBeenOmitted reports whether a field that the stored object lacks may have been applied all the
 // same, because the API server omits empty values.
 func (r *recovery) mayHaveBeenOmitted(desired model.Value, owners fieldOwners) bool {
-	if ownedByApplier := len(owners.applier) > 0; ownedByApplier {
+	if len(owners.applier) > 0 { // The applier owns it.
 		return true
 	}
 	switch asJSON(desired) {

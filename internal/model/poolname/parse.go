@@ -108,7 +108,7 @@ func Parse(args []string, otherKinds ...string) []Ref {
 	for i, word := range words {
 		if isKind[i] {
 			kinds, _ = ParseKinds(word, otherKinds...)
-			if nameFollows := i+1 < len(words) && !isKind[i+1]; !nameFollows {
+			if i+1 >= len(words) || isKind[i+1] { // No name follows.
 				out = append(out, allPoolsOf(kinds)...)
 			}
 			continue
@@ -117,7 +117,7 @@ func Parse(args []string, otherKinds ...string) []Ref {
 		for _, kind := range kinds {
 			out = append(out, parseWithKind(kind, word))
 		}
-		if followsLaterKind := i > 1 && isKind[i-1]; followsLaterKind {
+		if i > 1 && isKind[i-1] { // It follows a later kind.
 			kinds = anyKind
 		}
 	}

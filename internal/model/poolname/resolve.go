@@ -49,7 +49,7 @@ func (r Ref) interpretations() []Ref {
 	if r.Exact || r.Name == "" {
 		return []Ref{r}
 	}
-	if startsWithKind := r.KindWord != ""; !startsWithKind {
+	if r.KindWord == "" { // It does not start with a kind.
 		return r.pathInterpretations()
 	}
 

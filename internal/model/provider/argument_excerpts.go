@@ -178,7 +178,7 @@ func (keep keptFields) reduceFields(keys []string, fields Object) Object {
 
 // reduceList reduces a field that has its flags in a list or a scalar instead of a map.
 func (s ArgumentSource) reduceList(v any) any {
-	if holdsValueOfOneFlag := s.Flag != ""; holdsValueOfOneFlag {
+	if s.Flag != "" { // It holds the value of one flag.
 		return reduceValue(s.Flag, v)
 	}
 	return lists.Map(flagsIn(v), func(a kubeflags.Argument) any {

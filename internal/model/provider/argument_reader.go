@@ -30,7 +30,7 @@ func ReadArguments(kind string, read func(path ...string) any, poolVersion versi
 			r.unreadable = append(r.unreadable, p.Arguments[i].Field+" has a value that is filled in later")
 		}
 		p.Version = r.versionOf(c, poolVersion)
-		if isKnown := p.Version.Major() == 1; isKnown {
+		if p.Version.Major() == 1 { // The version is known.
 			p.Conflicts = kubeflags.Conflicts(c.Name, p.Arguments, p.Version.Minor())
 		}
 		processes = append(processes, p)

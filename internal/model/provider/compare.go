@@ -146,7 +146,7 @@ func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Tim
 	from, to := parseTime(d.from), parseTime(d.to)
 	// The machines date from the object's creation, or from the old rollout time if that has passed.
 	machinesCreated := created
-	if oldTimeHasPassed := !from.After(now); oldTimeHasPassed && from.After(created) {
+	if !from.After(now) && from.After(created) { // The old time has passed, and lies after the creation.
 		machinesCreated = from
 	}
 	isInFuture := to.After(now)

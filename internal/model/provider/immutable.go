@@ -107,7 +107,7 @@ func (k *Kind) judgeEdit(d difference, r request, specs admittedSpecs) editAnswe
 	case answer == acceptedEdit:
 		return answer
 	case k.enforcesImmutability(r):
-		if serverMayHaveSetIt := r.origin == fromCluster && d.to == nil; serverMayHaveSetIt && answer != refusedEdit {
+		if r.origin == fromCluster && d.to == nil && answer != refusedEdit { // The server may have set the field.
 			return possiblyNoEdit
 		}
 		return answer

@@ -67,7 +67,7 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 	hasDataFile := k.Described()
 	complete = hasDataFile && knowsOldTemplate
 	for _, record := range k.ConfigRecords {
-		if restored := record.restore(spec, m); !restored {
+		if !record.restore(spec, m) {
 			complete = false
 		}
 	}

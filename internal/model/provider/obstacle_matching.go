@@ -59,7 +59,7 @@ func (row *Obstacle) match(m *NewMachine) Match {
 	}
 
 	if row.Field != "" {
-		if isUnset := isZero(valueAt(m.bootstrapConfig(), row.Field)); isUnset {
+		if isZero(valueAt(m.bootstrapConfig(), row.Field)) {
 			return found
 		}
 		found.SettingField = joinFields(m.configRoot(), row.Field)
@@ -150,7 +150,7 @@ func (row *Obstacle) readsInfrastructure() bool {
 	if row.Image != "" {
 		return true
 	}
-	if isAboutEdit := row.Before != nil; isAboutEdit {
+	if row.Before != nil { // The row is about an edit.
 		return false // it compares only the old and the new bootstrap configuration
 	}
 	isForCertainProviders := len(row.Infrastructure) > 0

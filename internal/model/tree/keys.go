@@ -42,7 +42,7 @@ func (s *Scanner) scanQuotedKey(start int) (after int, ok bool) {
 	if !ok || end-start > maxKeyLength {
 		return 0, false
 	}
-	if colonFollows := end < len(s.data) && s.data[end] == ':' && s.isSpaceOrEnd(end+1); !colonFollows {
+	if end >= len(s.data) || s.data[end] != ':' || !s.isSpaceOrEnd(end+1) { // No colon follows.
 		return 0, false
 	}
 	return end + 1, true

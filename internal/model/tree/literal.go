@@ -68,13 +68,13 @@ func (s *Scanner) scanLiteralBody(lineStart, indent int) (body literalBody, ok b
 		lineEnd := s.lineEnd(lineStart)
 		line := s.data[lineStart:lineEnd]
 		spaces := leadingSpaces(line)
-		if endsBlock := spaces < len(line) && spaces < indent; endsBlock {
+		if spaces < len(line) && spaces < indent { // The line ends the block.
 			if line[spaces] == '\t' {
 				return literalBody{}, false
 			}
 			break
 		}
-		if lacksLineBreak := lineEnd == len(s.data); lacksLineBreak || !isPrintable(line) {
+		if lineEnd == len(s.data) || !isPrintable(line) { // The last line of the data may lack its line break.
 			return literalBody{}, false
 		}
 

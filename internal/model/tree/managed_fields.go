@@ -36,7 +36,7 @@ func (s *Scanner) dropManagedFields(metadataNode, lineStart, keyEnd, keyColumn i
 		return false
 	}
 
-	if wasFirstEntry := len(s.nodes) == metadataNode+1; wasFirstEntry {
+	if len(s.nodes) == metadataNode+1 { // It was the first entry.
 		s.nodes[metadataNode].offset = uint32(s.pos) // A map begins at its first key.
 	}
 	return true

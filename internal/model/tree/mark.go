@@ -67,7 +67,7 @@ func (t *Tree) appendValuesOutsideText(buffer []byte) []byte {
 func appendExtent(buffer []byte, ignored, following string) []byte {
 	buffer = binary.AppendUvarint(buffer, uint64(strings.Count(ignored, "\n")))
 	rest := strings.TrimLeft(following, `"' ,]}`)
-	if lineContinues := rest != "" && rest[0] != '\n'; lineContinues {
+	if rest != "" && rest[0] != '\n' { // The line continues.
 		buffer = binary.AppendUvarint(buffer, uint64(len(ignored)))
 	}
 	return buffer

@@ -55,7 +55,7 @@ func (c *cursor) position(i int) Place {
 	}
 
 	offset := int(t.nodes[i].offset)
-	if hasStarted := c.current.Line != 0; !hasStarted || offset < c.offset {
+	if c.current.Line == 0 || offset < c.offset { // The line is 0 before the first call.
 		*c = cursor{tree: t, current: Place{Line: t.line, Column: 1}}
 	}
 	c.advanceTo(offset)
@@ -87,7 +87,7 @@ func (c *cursor) advanceTo(offset int) {
 			break
 		}
 		c.current.Line += int(shift.lines)
-		if onSameLine := int(shift.offset) >= columnsFrom; onSameLine {
+		if int(shift.offset) >= columnsFrom { // It is on the same line.
 			c.current.Column += int(shift.columns)
 		}
 	}

@@ -62,7 +62,7 @@ func isShortRunOfDigits(text string) bool {
 
 // isVersionOrHash recognizes texts such as 1.2.3 and 4f2c. The hexadecimal digit e does not count, as 1e3 is a number.
 func isVersionOrHash(text string) bool {
-	if mayBeTimestamp := strings.ContainsAny(text, "-:"); mayBeTimestamp {
+	if strings.ContainsAny(text, "-:") { // It may be a timestamp.
 		return false
 	}
 	return strings.Count(text, ".") > 1 || strings.ContainsAny(text, "abcdf")

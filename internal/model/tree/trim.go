@@ -90,7 +90,7 @@ func (t *Tree) dropEntry(key int) {
 	size := 1 + int(t.nodes[value].subtreeSize)
 	for i := range key {
 		endOfSubtree := t.Next(i)
-		if isAncestor := endOfSubtree > key; isAncestor {
+		if endOfSubtree > key { // The node is an ancestor.
 			t.nodes[i].subtreeSize -= uint32(size)
 		}
 	}

@@ -80,7 +80,7 @@ func (c *converter) addChildren(n *yaml.Node) {
 	}
 	for k, child := range n.Content {
 		// A key must be a single node, because readers expect its value in the next one.
-		if isKey := n.Kind == yaml.MappingNode && k%2 == 0; isKey && len(child.Content) > 0 {
+		if n.Kind == yaml.MappingNode && k%2 == 0 && len(child.Content) > 0 { // The even children of a mapping are its keys.
 			child = &yaml.Node{Kind: yaml.ScalarNode, Line: child.Line, Column: child.Column}
 		}
 		c.add(child)

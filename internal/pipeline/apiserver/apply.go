@@ -120,7 +120,7 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 // asStored returns what the server stores when a manifest is applied over old, which is nil for a new object.
 func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
 	// A fault that the base already had is not blamed on the change.
-	if hadOldStyleReferences := old != nil && crd.WithCurrentReferences(old) != old; hadOldStyleReferences {
+	if old != nil && crd.WithCurrentReferences(old) != old { // It had references in the old style.
 		manifest = crd.WithCurrentReferences(manifest)
 	}
 	switch {
@@ -135,7 +135,7 @@ func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
 
 func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *crd.Schema) {
 	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
-	if isUnchanged := o == old; isUnchanged {
+	if o == old { // It is unchanged.
 		return
 	}
 	if c.isRenamed(manifest) {

@@ -36,7 +36,7 @@ func (options Options) doubtAboutProtection(base *target.Unit, o *model.Object) 
 
 	// Only the settings of the unit keep the object.
 	current, fields := base.OtherSide, []string{"spec.prune", "spec.syncPolicy"}
-	if isRemoved := current == nil; isRemoved {
+	if current == nil { // The change removes it.
 		if options.effectOnDefinition(base).action == Keep {
 			return wording.Reason{}
 		}

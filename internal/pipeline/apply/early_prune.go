@@ -21,7 +21,7 @@ func actionOfOldDefinition(baseUnit *target.Unit, o *model.Object) Action {
 // For a removed unit, only certain pruning counts.
 func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
 	action := actionOfOldDefinition(baseUnit, o)
-	if isRemoved := baseUnit.OtherSide == nil; isRemoved {
+	if baseUnit.OtherSide == nil { // The change removes the unit.
 		return action == Delete
 	}
 	return action.mayDelete()

@@ -14,7 +14,7 @@ import (
 // is one. Such a removal can be judged even if the unit's objects cannot be rendered.
 func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Unit) {
 	for _, u := range base {
-		if isRemoved := u.OtherSide == nil; isRemoved && hasController(u) {
+		if u.OtherSide == nil && hasController(u) { // A unit without another side is removed.
 			u.WhyObjectsStay = options.whyObjectsStay(u, outcomes)
 		}
 	}

@@ -53,7 +53,7 @@ func readsApplicationOptions(u *target.Unit) bool {
 	}
 	var versions []version.Version
 	for _, side := range []*target.Unit{u, u.OtherSide} {
-		if isFromRepository := side != nil && !side.FromCluster; isFromRepository {
+		if side != nil && !side.FromCluster { // It comes from the repository.
 			versions = append(versions, side.ArgoCDVersion())
 		}
 	}

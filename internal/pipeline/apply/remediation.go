@@ -32,7 +32,7 @@ func uninstallsOnFailure(u *target.Unit) bool {
 func markUninstallRemediation(outcomes []*Outcome) {
 	releases := map[*target.Unit][]*Outcome{}
 	for _, o := range outcomes {
-		if isRemoved := len(o.RenderedInHead) == 0; isRemoved {
+		if len(o.RenderedInHead) == 0 { // The change removes the object.
 			continue
 		}
 		if u := o.RenderedInHead[0].Unit; uninstallsOnFailure(u) {
@@ -56,7 +56,7 @@ func markReleaseObjects(u *target.Unit, objects []*Outcome) {
 	}
 
 	for _, o := range objects {
-		if isNew := len(o.Old) == 0; isNew || helmKeepsOnUninstall(o.Old[0]) {
+		if len(o.Old) == 0 || helmKeepsOnUninstall(o.Old[0]) { // An object without an old version is new.
 			continue
 		}
 		why := helmUpgradeRefused.With(uninstall)

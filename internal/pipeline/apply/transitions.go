@@ -145,7 +145,7 @@ func isSameSource(unreadable, other render.Revision) bool {
 		return false
 	}
 	// --source URL=PATH gives a copy of one repository. Another URL is read from elsewhere, so the diff shows it.
-	if isLocalCopy := unreadable.Given; isLocalCopy {
+	if unreadable.Given { // It is a local copy.
 		return true
 	}
 	// The URL is unknown if the GitRepository's manifest is not in this repository.

@@ -99,7 +99,7 @@ func blocksOfIgnoreRule(rule model.Value, suffix string) []updateBlock {
 
 // affectsSources reports whether a JSON pointer or jq path may change what an Application renders.
 func affectsSources(field string) bool {
-	if listsSeveralPaths := strings.Contains(field, ","); listsSeveralPaths {
+	if strings.Contains(field, ",") { // It lists several paths.
 		return true
 	}
 	field = strings.ReplaceAll(field, "/", ".")

@@ -166,7 +166,7 @@ func (f *finder) isComparedWithinUnit(o *model.Object) bool {
 // leavesItsUnit does not trust the labels of an owned object. The Secret of an ExternalSecret, for example,
 // has a copy of that object's labels.
 func (f *finder) leavesItsUnit(o *model.Object) bool {
-	if isListed := len(f.owners.listedBy[o.Reference()]) > 0; !isListed && o.Find("metadata", "ownerReferences").Exists() {
+	if len(f.owners.listedBy[o.Reference()]) == 0 && o.Find("metadata", "ownerReferences").Exists() {
 		return false
 	}
 	return f.leavesAny(f.owners.ownersOf(o), o.Reference())
@@ -209,7 +209,7 @@ func (f *finder) stillRenders(o *owner, ref model.Reference) bool {
 
 // MayHideObjects reports whether a unit may deliver pools that its output lacks.
 func MayHideObjects(u *render.Unit) bool {
-	if skippedByUser := u.Excluded && len(u.Gaps) > 0 && len(u.Objects) == 0; skippedByUser {
+	if u.Excluded && len(u.Gaps) > 0 && len(u.Objects) == 0 { // The user has skipped it.
 		return true
 	}
 	return target.MayHidePools(u)

@@ -59,7 +59,7 @@ func (f *finder) removedUnit(o *owner) *render.Unit {
 	}
 	unit := newStoredUnit(o, definition)
 	unit.Parent = f.addToOwners(definition)
-	if wasAppliedByInput := unit.Parent != nil; !wasAppliedByInput {
+	if unit.Parent == nil { // Nothing in the input applied it.
 		return nil
 	}
 	return unit

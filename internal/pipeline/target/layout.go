@@ -150,7 +150,7 @@ func distinguishingFolders(units []*Unit) []string {
 	for i := 1; i < len(paths); i++ {
 		shared := commonPrefixLength(paths[i-1], paths[i])
 		for _, parts := range paths[i-1 : i+1] {
-			if containsTheOther := shared == len(parts) || parts[0] == "."; !containsTheOther {
+			if shared != len(parts) && parts[0] != "." { // Neither folder contains the other.
 				folders = append(folders, strings.Join(parts[:shared+1], "/"))
 			}
 		}

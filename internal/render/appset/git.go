@@ -51,7 +51,7 @@ func (e *expansion) gitDirectories(g generator, repo Repository) ([]paramSet, er
 	visible := map[string]bool{}
 	for _, name := range repo.Files() {
 		for dir := path.Dir(name); dir != "." && dir != "/" && !visible[dir]; dir = path.Dir(dir) {
-			if isHidden := strings.Contains("/"+dir, "/."); !isHidden {
+			if !strings.Contains("/"+dir, "/.") { // The folder is not hidden.
 				visible[dir] = true
 			}
 		}

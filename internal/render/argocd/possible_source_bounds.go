@@ -42,7 +42,7 @@ func (p possibleSource) examine() sourceBounds {
 			return result
 		}
 		result.bounds = p.boundsOfChartText()
-		if textRulesOutMachines := !result.mayMakeMachines(); textRulesOutMachines {
+		if !result.mayMakeMachines() { // The chart's text rules out machines.
 			return result
 		}
 		if !p.oneRenderCanRuleOutMachines() {

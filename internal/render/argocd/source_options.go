@@ -29,7 +29,7 @@ func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source m
 		}
 		r.Read(s, name) // records the file as an input of the Application
 		f := r.Graph.Store().File(s.Tree, name)
-		if isEmptyFile := f.Err == nil && !f.Document().Exists(); isEmptyFile {
+		if f.Err == nil && !f.Document().Exists() { // The file is empty.
 			continue
 		}
 		original, _ := manifest.ToJSON(source) // an error here or below makes MergePatch fail

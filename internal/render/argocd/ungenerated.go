@@ -183,7 +183,7 @@ func (set *applicationSet) readGlobs(isOtherRepository bool) {
 		if isOtherRepository && startsAtRoot {
 			continue // nothing suggests that the pattern means files of this repository
 		}
-		if isInInput := repo.Tree.Confines(fixedFolder); !isInInput {
+		if !repo.Tree.Confines(fixedFolder) { // The folder is not in the input.
 			continue
 		}
 		set.Read(repo, lists.Filter(repo.Tree.Files(fixedFolder), func(name string) bool {

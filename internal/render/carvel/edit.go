@@ -74,7 +74,7 @@ func (e Edit) effectOfDataEntries(p, other *Project) string {
 	entries, otherEntries := p.dataEntriesOf(e.File), other.dataEntriesOf(e.File)
 	for _, name := range sortedEntries(entries) {
 		entry := entries[name]
-		if mayMatter := entry.isTemplate() || valuesMayMatter; !mayMatter {
+		if !entry.isTemplate() && !valuesMayMatter {
 			continue
 		}
 		otherOrEmpty := cmp.Or(otherEntries[name], newSource(e.File, ""))

@@ -107,7 +107,7 @@ func startsBlockScalar(text string) (indent int, starts bool) {
 		return 0, false
 	}
 	afterDashes := len(match[1])
-	if hasKey := text[afterDashes] != '|' && text[afterDashes] != '>'; hasKey {
+	if text[afterDashes] != '|' && text[afterDashes] != '>' { // The line has a key.
 		return afterDashes, true
 	}
 	return len(text) - len(strings.TrimLeft(text, " \t")), true

@@ -52,7 +52,7 @@ func valueReadsOf(code string) valueReads {
 	r := valueReads{readsAll: valuesByName.MatchString(code)}
 	for _, match := range uses {
 		keys := keyStep.FindAllString(match[1], -1)
-		if isCall := match[2] != ""; isCall {
+		if match[2] != "" { // It is a call.
 			if len(keys) == 0 {
 				continue // labels.values() is the method of a dictionary
 			}

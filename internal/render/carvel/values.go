@@ -44,7 +44,7 @@ func (p *Project) valuesIn(s *source) dataValues {
 	// The loop misses values that do not parse, and those that look like a Kubernetes object.
 	hasKindKey := len(s.kindsInText()) > 0
 	mayHaveMissedValues := parsed.Err != nil || hasKindKey
-	if declaresValues := s.isValues(); declaresValues && mayHaveMissedValues {
+	if s.isValues() && mayHaveMissedValues {
 		// Each top-level key gets the whole text, so that any edit changes them all.
 		for _, match := range topLevelKey.FindAllStringSubmatch(s.text, -1) {
 			v.leaves[keyPath(match[1])] = s.text

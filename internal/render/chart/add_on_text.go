@@ -173,7 +173,7 @@ func objectsNamedIn(document string) (objects []kinds.Link) {
 
 	for _, field := range kindFields {
 		for _, kind := range possibleKinds(field[1], document) {
-			if makesSecret := kind != manifest.Secret.Kind && strings.HasSuffix(kind, "Secret"); makesSecret {
+			if kind != manifest.Secret.Kind && strings.HasSuffix(kind, "Secret") { // It makes a Secret.
 				kind = manifest.Secret.Kind
 				objects = append(objects, kinds.Link{Kind: kind, Name: render.ComputedName})
 			}

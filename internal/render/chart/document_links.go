@@ -14,7 +14,7 @@ import (
 func linksOf(d partial.Document) (links []kinds.Link) {
 	for i, types := range typesOf(d) {
 		name := ""
-		if isDocumentItself := i == 0; isDocumentItself && !d.Name.Computed {
+		if i == 0 && !d.Name.Computed { // The first link is that of the document itself.
 			name = d.Name.Text
 		}
 		for _, apiVersion := range types.APIVersions {

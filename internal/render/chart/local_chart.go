@@ -22,7 +22,7 @@ import (
 func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	files := listChartFiles(g, t, dir)
 	// NoteURL lets --fetch trust a host. A host that only the other side of the comparison names must not count.
-	if isOtherSide := t == g.Other; !isOtherSide {
+	if t != g.Other {
 		for _, url := range files.dependencyURLs {
 			g.NoteURL(url)
 		}

@@ -124,7 +124,7 @@ func concealValues(r *render.Recipe, rel *Release, out *render.Output) {
 	for _, value := range rel.Sensitive {
 		forms := []string{value, strings.ToLower(value), strings.ToUpper(value), base64.StdEncoding.EncodeToString([]byte(value))}
 		for _, form := range lists.Distinct(forms) {
-			if isAlreadyMasked := slices.Contains(rel.Substituted, form); isAlreadyMasked {
+			if slices.Contains(rel.Substituted, form) { // It is already masked.
 				continue
 			}
 			exposesIt := func(o *render.Object) bool { return o.Kind != manifest.Secret.Kind && o.Mentions(form) }

@@ -72,7 +72,7 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 		gap.Kind, gap.Err = render.LimitReached, tree.ErrLimit
 		gap.Advice.Remedy = renderWithHelm
 	}
-	if isPublished := rel.Source == nil; isPublished { // the user cannot open the template
+	if rel.Source == nil { // The chart is published, so the user cannot open the template.
 		gap.Position = model.Position{}
 		gap.Reason = fault.Error()
 	}
@@ -100,12 +100,12 @@ func withValuesAdvice(r *render.Recipe, rel *Release, gap render.Gap) render.Gap
 	if gap.Cause != render.LacksValues && gap.Cause != render.RejectsValues {
 		return gap
 	}
-	if hasOwnAdvice := gap.Kind == render.LimitReached && gap.Cause == render.LacksValues; hasOwnAdvice {
+	if gap.Kind == render.LimitReached && gap.Cause == render.LacksValues { // The gap has advice of its own.
 		return gap
 	}
 	// No HelmRelease or Application installs a standalone chart. The user can either pass its values, or
 	// declare with --unrelated that it makes no machines.
-	if isStandaloneChart := r.Definition() == nil; isStandaloneChart {
+	if r.Definition() == nil { // It is a standalone chart.
 		gap.Advice.Remedy = giveValues
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated

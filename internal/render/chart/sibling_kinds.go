@@ -21,7 +21,7 @@ func siblingKinds(document string, offset int) []string {
 	}
 
 	var above []string
-	if startsListItem := strings.Contains(beforeKey, "-"); !startsListItem {
+	if !strings.Contains(beforeKey, "-") { // The line starts no list item.
 		above = strings.Split(document[:lineStart], "\n")
 		slices.Reverse(above)
 	}

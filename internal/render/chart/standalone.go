@@ -83,7 +83,7 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 		asHelmReadsThem := TrimForHelmVersion(r, files...) // Helm 3 reads only the first YAML document.
 		return MergeFiles(asHelmReadsThem)
 	})
-	if hasUserValues := len(g.Values) > 0; hasUserValues {
+	if len(g.Values) > 0 { // The user has given values.
 		rel.HasUnknownValues = false // --values are taken to be all the real values.
 	}
 	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {

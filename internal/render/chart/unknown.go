@@ -104,7 +104,7 @@ func (u *unknownMarker) unpredictableFieldsGap() render.Gap {
 		return gap // Any upgrade repeats the `lookup`, and the cluster may have changed since the last one.
 	}
 
-	if dependsOnUnreadableValues := causes.Has(partial.Encrypted | partial.Assumed); dependsOnUnreadableValues {
+	if causes.Has(partial.Encrypted | partial.Assumed) { // It depends on values that cannot be read.
 		gap.Detail = u.recipe.Unreadable() // the names of those files or Secrets
 	}
 	gap.Digests.Effect = u.risks.digest("branches")

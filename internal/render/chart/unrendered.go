@@ -32,7 +32,7 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, su
 		gap.Reason += " (with all APIs served, " + limit + ")"
 		gap.Advice = render.Advice{Remedy: model.ReviewAdvice + "; if the cluster lacks those APIs, list its own with --api-versions instead"}
 	}
-	if isInGit := u.rel.Source != nil; isInGit {
+	if u.rel.Source != nil { // The chart is in git.
 		gap.Position = model.Position{File: template, Line: 1}
 	}
 

@@ -94,7 +94,7 @@ func (w *walker) visitFile(name string, besideKustomization bool) {
 	switch {
 	case marker && path.Base(path.Dir(name)) == helmfileFolder:
 		// Helmfile runs all files of the folder together, so the first stands for all.
-		if isFirst := w.markSeen(path.Dir(name) + "/*"); isFirst {
+		if w.markSeen(path.Dir(name) + "/*") { // This is the first visit.
 			w.add(Candidate{Kind: markerKind(name), File: name})
 		}
 	case marker:

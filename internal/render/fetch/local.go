@@ -70,7 +70,7 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 	}
 
 	c.recordResolution(ref.request(), cacheEntry{Resolved: ref.resolvedIfMutable(found.Version)}, false)
-	if isFromGitTag := len(found.URLs) == 0; isFromGitTag {
+	if len(found.URLs) == 0 { // It comes from a git tag.
 		return c.packageTag(ctx, local, tagged.charts[found.Version])
 	}
 	location := found.URLs[0]

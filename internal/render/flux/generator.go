@@ -180,7 +180,7 @@ func commonRoot(copies []artifactCopy) (string, bool) {
 func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath string) (*render.Source, error) {
 	s, err := openSource(r, copies[0].source, path.Join(root, neededPath))
 	// In this repository, an edited operation shows in the files that are read. Elsewhere its text must be recorded.
-	if isThisRepository := err == nil && s.Own; !isThisRepository {
+	if err != nil || !s.Own { // It is not this repository.
 		r.RecordInput(lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
 	}
 	if err != nil {

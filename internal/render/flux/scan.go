@@ -23,7 +23,7 @@ type folderScan struct {
 // for rendering the Flux Kustomization.
 func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 	scan := folderScan{r: r, source: s, dir: dir}
-	if isThisRepository := s.Own; isThisRepository {
+	if s.Own { // It is this repository.
 		r.SetFileScan(scan.wouldPickUp)
 	}
 	return scan.resources(".")

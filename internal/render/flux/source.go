@@ -15,7 +15,7 @@ import (
 // helps to decide whether the source is the repository that is being checked.
 func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*render.Source, error) {
 	source := lookUpSource(r, ref)
-	if runsInCluster := r.Graph.Live != nil; runsInCluster {
+	if r.Graph.Live != nil { // The check runs in a cluster.
 		return source.openLiveArtifact(r, neededPath)
 	}
 
@@ -28,7 +28,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 	// Opening a source adds it to the digest that users' approvals hold. An unsupported artifact is opened
 	// too, so that those approvals keep matching.
 	files, err := source.openRepository(r, neededPath)
-	if isUnsupportedArtifact := len(copies) > 0; isUnsupportedArtifact {
+	if len(copies) > 0 { // The artifact is not supported.
 		recordCopies(r, copies)
 		return nil, errRearranged
 	}
@@ -99,7 +99,7 @@ func (s sourceObject) openLiveArtifact(r *render.Recipe, neededPath string) (*re
 		object = s.object.Object
 	}
 	artifact, err := g.Live.Artifact(s.ref, object)
-	if isCheckedRevision := artifact == g.Tree; isCheckedRevision {
+	if artifact == g.Tree { // It is the revision that is checked.
 		return g.WorkTree(), err
 	}
 
@@ -114,13 +114,13 @@ func (s sourceObject) openRepository(r *render.Recipe, neededPath string) (*rend
 	files, err := r.Open(s.location, neededPath)
 
 	supportedFields := sourceFields
-	if isDownloadedOCI := err == nil && render.IsOCI(s.location.URL) && files.Exact(); isDownloadedOCI {
+	if err == nil && render.IsOCI(s.location.URL) && files.Exact() { // It is a downloaded OCI artifact.
 		supportedFields = downloadedSourceFields
 	}
 	r.NoteUnmodeled(s.object, s.spec, supportedFields) // a change of any other field is reported
 
 	// In this repository, the files that are read already show the effect of spec.ignore.
-	if isOtherRepository := err != nil || !files.Own; isOtherRepository {
+	if err != nil || !files.Own { // It is another repository.
 		addIgnoreRulesToApproval(r, s.spec)
 	}
 	return files, err

@@ -84,7 +84,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		lookUp = v.r.LookUp
 	}
 	found := lookUp(model.Reference{GroupKind: model.GroupKind{Kind: from.Kind}, Namespace: v.r.Definition().Namespace, Name: from.Name}, key)
-	if isKnownNotToExist := found.Absent; isKnownNotToExist && from.Optional {
+	if found.Absent && from.Optional { // Absent means that it is known not to exist.
 		return
 	}
 	if found.Object == nil { // It may exist in the cluster, or come from a SealedSecret.

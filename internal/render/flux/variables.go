@@ -162,7 +162,7 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	complete := knownNotToExist || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.DecodedData(o.Object) {
-			if standsForMissingEnvFile := strings.HasPrefix(name, kustomize.UnknownKeys); standsForMissingEnvFile {
+			if strings.HasPrefix(name, kustomize.UnknownKeys) { // It stands for a missing env file.
 				complete = false
 			}
 			p.set(name, value, o, cmp.Or(o.Find("stringData", name), o.Find("data", name)).Path())

@@ -34,8 +34,8 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 			continue
 		}
 		vendored = append(vendored, &common.File{Name: f.Name, Data: f.Data})
-		sub, name, _ := strings.Cut(rest, "/") // name is empty for an archive
-		if isIgnoredByHelm := strings.HasPrefix(sub, "_") || strings.HasPrefix(sub, "."); !isIgnoredByHelm {
+		sub, name, _ := strings.Cut(rest, "/")                            // name is empty for an archive
+		if !strings.HasPrefix(sub, "_") && !strings.HasPrefix(sub, ".") { // Helm ignores the other folders.
 			subcharts[sub] = append(subcharts[sub], &archive.BufferedFile{Name: name, Data: f.Data})
 		}
 	}

@@ -110,7 +110,7 @@ func (cache *Cache) add(key cacheKey, result cachedResult, queries *clusterQueri
 	cache.mutex.Lock()
 	defer cache.mutex.Unlock()
 	_, exists := cache.entries[key]
-	if hasRoom := size <= cache.freeBytes || IsLimit(result.err); hasRoom && !exists {
+	if (size <= cache.freeBytes || IsLimit(result.err)) && !exists { // The result must fit into the cache.
 		cache.entries[key] = cacheEntry{result: result.clone(), queries: queries}
 		cache.freeBytes -= size
 	}

@@ -51,7 +51,7 @@ func replaceHidden(value any, with func(text string, standIn any, typed bool) an
 		for _, item := range value {
 			// SOPS stores a comment in a list as an item.
 			text, _ := item.(string)
-			if isComment := strings.HasPrefix(text, ciphertextPrefix) && strings.HasSuffix(text, "type:comment]"); !isComment {
+			if !strings.HasPrefix(text, ciphertextPrefix) || !strings.HasSuffix(text, "type:comment]") { // It is no encrypted comment.
 				out = append(out, replaceHidden(item, with))
 			}
 		}

@@ -175,7 +175,7 @@ func hasSamePosition(a *manifest.Error, other error) bool {
 
 // needsEvaluation reports whether unknown inputs may change the engine's result or avert its error.
 func (r *rendering) needsEvaluation(release Release, err error) bool {
-	if failedBeforeExecution := err != nil && !r.failedToExecute; failedBeforeExecution {
+	if err != nil && !r.failedToExecute {
 		return false // as for a syntax error
 	}
 	if len(r.lacksLookups) > 0 || release.hidesValues() {

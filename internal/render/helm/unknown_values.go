@@ -36,7 +36,7 @@ func (r Release) withUnknownValues(values map[string]any) map[string]any {
 		return out
 	}
 
-	if maySetAnyKey := r.HiddenKeys == nil; maySetAnyKey {
+	if r.HiddenKeys == nil { // The hidden values may set any key.
 		partial.MarkOverridable(out, r.Overrides)
 	} else {
 		partial.MarkKeysOverridable(out, r.Overrides, r.HiddenKeys)

@@ -135,7 +135,7 @@ func (b *folderBuild) controllerPatches() []model.Source {
 
 func (b *folderBuild) reportPluginsFluxRefuses() {
 	entries := b.plan.Plugins()
-	if hasAllFiles := !b.source.Partial; hasAllFiles {
+	if !b.source.Partial { // The source has all files.
 		entries = append(entries, b.plan.MissingValidators()...)
 	}
 

@@ -168,7 +168,7 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 		}
 		// A random password in a Secret is harmless. Machine-related objects must be reproducible.
 		hasOtherRelevantKinds := f.Content&^manifest.ConfigMapsAndSecrets != 0
-		if isRandom := m.RandomVariant != nil; isRandom && hasOtherRelevantKinds {
+		if m.RandomVariant != nil && hasOtherRelevantKinds { // Only a chart with random output has a variant.
 			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()

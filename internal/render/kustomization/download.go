@@ -47,7 +47,7 @@ func downloadResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte,
 	if err == nil {
 		return buildRemoteBase(g, t, o, depth)
 	}
-	if mayBeFile := o.URL != "" && o.Base.Ref == ""; mayBeFile {
+	if o.URL != "" && o.Base.Ref == "" { // It may be a file.
 		if text, fileErr := downloadManifests(g, o); fileErr == nil {
 			return text, nil
 		}

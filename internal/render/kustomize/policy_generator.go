@@ -75,7 +75,7 @@ func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 		return false
 	}
 	files, mayBeRenamed := p.tree.Files(name), patched
-	if isKustomization := File(p.tree, name) != ""; isKustomization {
+	if File(p.tree, name) != "" { // It is a kustomization.
 		// Find the files that the kustomization reads. One of them may be this generator, so
 		// inPolicyGenerator keeps the search from looking into plugins again.
 		nested := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, inPolicyGenerator: true}

@@ -20,7 +20,7 @@ import (
 // openingBoundary returns the dependency for a branch that starts within a line, or nil. guard is the
 // branch's condition.
 func (c *cursor) openingBoundary(guard dependency) []dependency {
-	if atStartOfLine := isBlank(c.line.renderedText); atStartOfLine {
+	if isBlank(c.line.renderedText) { // The cursor is at the start of a line.
 		return nil
 	}
 	return []dependency{{role: placementRole, layout: fmt.Sprintf("opens at %d: %s", c.boundaryColumn(), guard.id)}}

@@ -147,8 +147,8 @@ func (c *cursor) readSeparator() {
 	c.startDocument()
 	c.line.renderedText = strings.TrimLeft(rest, " ")
 	c.line.knownText = strings.TrimLeft(strings.TrimPrefix(c.line.knownText, "---"), " ")
-	c.line.untakenParents = nil // they were keys of the previous document
-	if hadOnlySeparator := c.line.renderedText == "" && len(c.line.leadingUnknowns) == 0; hadOnlySeparator {
+	c.line.untakenParents = nil                                        // they were keys of the previous document
+	if c.line.renderedText == "" && len(c.line.leadingUnknowns) == 0 { // The line had only a separator.
 		c.line = pendingLine{}
 	}
 }

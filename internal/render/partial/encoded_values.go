@@ -21,7 +21,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 		return nil, err
 	}
 	text := e.print(result)
-	if isOnePiece := len(text) == 1; !isOnePiece {
+	if len(text) != 1 {
 		return result, nil // the value can be kept only on a piece that is the whole text
 	}
 
@@ -94,7 +94,7 @@ func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
 	for i, item := range list {
 		out = append(out, e.unknownLeaves(item, append(path, fmt.Sprint(i)))...)
 	}
-	if isItselfUnknown := isSymbolic(v); isItselfUnknown {
+	if isSymbolic(v) { // The value itself is unknown.
 		out = append(out, leaf{path, e.summarize(v)})
 	}
 	return out

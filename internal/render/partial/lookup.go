@@ -145,7 +145,7 @@ func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer
 			parent[path[len(path)-1]] = field
 		}
 	}
-	if argsAreKnown := argsSummary.causes.Sources == 0; argsAreKnown {
+	if argsSummary.causes.Sources == 0 { // All arguments are known.
 		return object
 	}
 	return e.objectOrUnknown(object, argsSummary)

@@ -172,7 +172,7 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 		defer e.popVariables(len(e.variables))
 		for i, v := range l.loopVariables {
 			value := element
-			if isKeyVariable := i+1 < len(l.loopVariables); isKeyVariable {
+			if i+1 < len(l.loopVariables) { // It is the variable of the key.
 				value = key
 			}
 			if l.node.Pipe.IsAssign {

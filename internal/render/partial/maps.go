@@ -62,7 +62,7 @@ func (e *Evaluator) hasKnownKeys(values ...any) bool {
 			return false
 		}
 		for _, entry := range m {
-			if certainlyExists := e.existenceOf(entry).isConstant(true); !certainlyExists {
+			if !e.existenceOf(entry).isConstant(true) { // The entry may be absent.
 				return false
 			}
 		}

@@ -34,8 +34,8 @@ func (e *Evaluator) visibleTexts(v any) []string {
 			queue = append(queue, v.then, v.otherwise)
 		case *unknown:
 			// A hidden chart value, or the result of an earlier selection, has only the visible texts added below.
-			v = withWritesSoFar(v) // `set` or `merge` may have modified it
-			if isComputed := !v.isRawChartValue && v.possibleTexts == nil; isComputed {
+			v = withWritesSoFar(v)                            // `set` or `merge` may have modified it
+			if !v.isRawChartValue && v.possibleTexts == nil { // It is computed.
 				return nil
 			}
 			texts = append(texts, v.possibleTexts...)

@@ -137,7 +137,7 @@ func effectsOf(tree *parse.Tree) templateEffects {
 		}
 		for _, call := range templateCall.FindAllStringSubmatch(action, -1) {
 			callee, err := strconv.Unquote(call[1])
-			if nameIsComputed := err != nil; nameIsComputed {
+			if err != nil { // The name is computed.
 				return templateEffects{mayModifyMaps: true}
 			}
 			callees = append(callees, callee)

@@ -84,7 +84,7 @@ func (t Text) summary() *unknown {
 		// An action may span adjacent literals, which are therefore joined first.
 		if p.kind == literalPiece {
 			literalRun.WriteString(p.text)
-			if endsRun := i == len(t)-1 || t[i+1].kind != literalPiece; endsRun {
+			if i == len(t)-1 || t[i+1].kind != literalPiece { // The run of literal pieces ends.
 				causes.tplActions = actionsInText(literalRun.String())
 				literalRun.Reset()
 			}

@@ -120,7 +120,7 @@ func trimOneSide(t Text, order []int, side string, cut func(string, func(rune) b
 			p.text = kept
 			trimming = kept == ""
 		}
-		if certainlyHasText := p.kind == literalPiece && depth == 0 && !isBlank(p.text); certainlyHasText {
+		if p.kind == literalPiece && depth == 0 && !isBlank(p.text) { // It certainly has text.
 			break
 		}
 	}

@@ -49,7 +49,7 @@ func (e *Evaluator) tplUnknown(source any, summary *unknown, dot any) (any, erro
 // if the text may have actions that running the stand-in has not covered.
 func (e *Evaluator) tplOtherThanStandIn(text *unknown, dot any) *unknown {
 	actions := text.causes.tplActions
-	if mayHaveHiddenActions := actions.has(actionsOutsideStandIn); !mayHaveHiddenActions {
+	if !actions.has(actionsOutsideStandIn) { // It has no hidden actions.
 		output := deriveUnknown(text, "tpl")
 		output.causes = output.causes.withoutActions()
 		return output

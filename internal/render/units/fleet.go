@@ -82,7 +82,7 @@ func hasChart(g *render.Graph, file string) bool {
 // bundleName returns the path from which Fleet names a bundle. When two plain folders are compared, each
 // counts as the repository's root, so that before/pools and after/pools are both "pools".
 func bundleName(g *render.Graph, dir string) string {
-	if comparesRevisions := g.Other != nil; comparesRevisions {
+	if g.Other != nil { // The run compares two revisions.
 		return dir
 	}
 	shortest := dir

@@ -26,7 +26,7 @@ func planHelmfile(r *render.Recipe, file string) {
 		helmfiles = lists.Filter(g.Tree.Files(dir), discover.InHelmfileFolder)
 	}
 	nearby := helmfiles
-	if hasStandardName := discover.IsMarker(file); hasStandardName {
+	if discover.IsMarker(file) { // It has the standard name.
 		nearby = nearbyFiles(g, file)
 	}
 	addNearbyFilesToApproval(r, nearby) // an approval holds only for this content of theirs

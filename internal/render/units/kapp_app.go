@@ -25,7 +25,7 @@ func planKappApp(r *render.Recipe) {
 
 	// An edit of any field except the scheduling fields counts as a change of the App.
 	r.RecordField(spec, kappSchedulingFields...)
-	if runsInCluster := g.Live != nil; !runsInCluster {
+	if g.Live == nil { // The check does not run in a cluster.
 		lookUpAppInputs(r, spec)
 	}
 

@@ -31,14 +31,14 @@ func recordUnsupported(r *render.Recipe) render.Gap {
 		lookUp = r.LookUpValues // Helm values are compared as YAML, so an edited comment is no change.
 	}
 	// In a cluster, each guessed name would be a request that the preflight Job may not be allowed to make.
-	if runsInCluster := r.Graph.Live != nil; !runsInCluster {
+	if r.Graph.Live == nil { // The check does not run in a cluster.
 		lookUpNames(def.Namespace, def.Find("spec"), lookUp)
 	}
 
 	gap := render.UnsupportedGap("the plugin cannot render objects of the API group " + def.Group())
 	gap.Name = cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text()) // --unrelated matches this name.
 	gap.MayRead.Objects = otherInputs(def)
-	if isKnownToMakeMachines := kinds.RoleOf(def.GroupKind()) == kinds.Product; isKnownToMakeMachines {
+	if kinds.RoleOf(def.GroupKind()) == kinds.Product { // The kind is known to make machines.
 		gap.Advice.Remedy = model.ReviewAdvice + ", because " + kinds.Manager(def.GroupKind()) + " creates machines from this object"
 		gap.Advice.MayBeUnrelated = false
 	}

@@ -23,7 +23,7 @@ func planWrapper(r *render.Recipe) {
 
 	// The embedded objects take their sources and values from the cluster that they are sent to. A preflight
 	// Job can read only its own.
-	if runsInPreflightJob := r.Graph.Live != nil; runsInPreflightJob {
+	if r.Graph.Live != nil { // The check runs in a preflight Job.
 		return
 	}
 	for _, v := range embedded {

@@ -53,7 +53,7 @@ func (f *filler) walk(n *yaml.Node, field, key string) {
 			name, value := n.Content[i], n.Content[i+1]
 			f.fillScalar(name, field, key)
 			f.walk(value, tree.Join(field, name.Value), name.Value)
-			if isDropped := value.Kind == 0; !isDropped { // see writeSubstitution
+			if value.Kind != 0 { // writeSubstitution drops a value by clearing its kind.
 				kept = append(kept, name, value)
 			}
 		}
@@ -128,7 +128,7 @@ func (f *filler) templateOf(n *yaml.Node) (template string, readAsYAML bool) {
 // placeholderAt returns what all variables of a scalar share: its text, its field and its position.
 func (f *filler) placeholderAt(n *yaml.Node, field string) model.Placeholder {
 	position := f.object.Origin.At(n.Line, n.Column)
-	if isRendered := len(f.object.Sources) > 0; isRendered { // point to the file that set the field
+	if len(f.object.Sources) > 0 { // It was rendered, so point to the file that set the field.
 		position = f.object.At(f.object.Follow(field))
 	}
 	return model.Placeholder{Text: n.Value, Field: field, Position: position}

@@ -62,7 +62,7 @@ func IsWrapper(gk model.GroupKind) bool {
 // HelmRelease or the like with a {{ template }} that only the policy controller can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
-	if mentionsMachineAPI := ContentMentionedIn(Canonical(spec)).Has(Clusters); mentionsMachineAPI {
+	if ContentMentionedIn(Canonical(spec)).Has(Clusters) { // It mentions the machine API.
 		return nil, false
 	}
 	if w.manifestsPath == "" {

@@ -160,7 +160,7 @@ func (l *approvalLog) followMoves(ctx context.Context, versions []git.FileVersio
 		origins := lists.Filter(removed, func(v git.FileVersion) bool {
 			return v.Blob == added.Blob || path.Base(v.Path) == path.Base(added.Path)
 		})
-		if mayBeRenamedAndEdited := len(origins) == 0; mayBeRenamedAndEdited {
+		if len(origins) == 0 { // The file may have been renamed and edited.
 			origins = removedApprovals
 		}
 

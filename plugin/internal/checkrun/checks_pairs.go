@@ -38,7 +38,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 	var out []objectChange
 	for _, e := range entries {
 		for _, proposed := range e.RenderedInHead {
-			if selectedByUser := proposed.Unit.SelectedOnEitherSide(); !selectedByUser {
+			if !proposed.Unit.SelectedOnEitherSide() { // The user has not selected it.
 				continue
 			}
 			out = append(out, objectChange{

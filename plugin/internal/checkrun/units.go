@@ -87,7 +87,7 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) re
 // on purpose, or cannot affect machines. Without a base to compare with, only rendered output counts as changed.
 func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
 	if len(gaps) == 0 {
-		if outputWasNotNeeded := u.Pending; outputWasNotNeeded {
+		if u.Pending { // Its output was not needed.
 			return report.Unit{Changed: u.Changed() && change.HasBase(), Skipped: true}
 		}
 		return report.Unit{Changed: u.Changed(), Rendered: true}

@@ -38,7 +38,7 @@ func RunWithoutDownloadsOf(ctx context.Context, req Request, units []string) (Re
 				filter.withhold(u.Gaps)
 			}
 		}
-		if allowedMore := filter.allowUndecided(); !allowedMore {
+		if !filter.allowUndecided() { // Nothing more was allowed.
 			filter.allowsOthers = true
 			return Run(ctx, req)
 		}

@@ -26,7 +26,7 @@ func checkPoolsAreReadable(sc scope) error {
 		return nil
 	}
 	// A user of HyperShift needs no access to Cluster API's kinds, so an empty list of NodePools is an answer.
-	if listedAllNodePools := sc.snapshot.Complete(nodepool.NodePoolKind, sc.query.namespace); listedAllNodePools {
+	if sc.snapshot.Complete(nodepool.NodePoolKind, sc.query.namespace) { // All NodePools were listed.
 		return nil
 	}
 	return fmt.Errorf("no pool can be read: %s: %s", refusal.Message, refusal.How)

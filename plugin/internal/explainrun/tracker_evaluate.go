@@ -37,7 +37,7 @@ func (t *tracker) evaluate(ctx context.Context, listed *model.Snapshot) (evaluat
 	}
 
 	related := t.keepRelatedObjects(listed, explained.scope.snapshot)
-	if progressed := t.progressTracker.observe(related, t.req.Now); progressed {
+	if t.progressTracker.observe(related, t.req.Now) { // The pool has made progress.
 		// The related objects were not known before the evaluation, so it missed their progress. The recursion
 		// ends, because the watch's cache returns the same versions next time, which is no further progress.
 		return t.evaluate(ctx, listed)

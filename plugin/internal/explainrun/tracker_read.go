@@ -25,7 +25,7 @@ func (t *tracker) readLists(ctx context.Context) (*scope, error) {
 	listed := selectPools(t.req, t.query, s).scope
 	// Keep the resolved names, so that an ambiguous one keeps its meaning when its pool is deleted.
 	t.query.names = listed.resolvedNames
-	if alreadyWidened := t.widenedNamespaces != nil; alreadyWidened {
+	if t.widenedNamespaces != nil {
 		return &listed, nil
 	}
 

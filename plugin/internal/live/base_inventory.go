@@ -152,7 +152,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	var gitOpsGroups []string
 	namespaces := lists.Map(desired.All(), func(o *model.Object) string { return o.Namespace })
 	for _, u := range units {
-		if tracksItsObjects := inventory.TracksItsObjects(u); !tracksItsObjects {
+		if !inventory.TracksItsObjects(u) {
 			continue
 		}
 		gitOpsGroups = append(gitOpsGroups, u.Definition.Group())
@@ -172,7 +172,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 		if !isGitOps && !isPool {
 			continue
 		}
-		if mayList := r.List; !mayList || listed[r.String()] {
+		if !r.List || listed[r.String()] {
 			continue
 		}
 		listed[r.String()] = true

@@ -97,7 +97,7 @@ func (s *sentManifest) fillAddedField(sent map[string]any, key string, stored mo
 	switch {
 	case storedField.IsMap():
 		// A list may be owned as a whole, so inside one, a default cannot be told from an applied value.
-		if isInList := strings.Contains(storedField.Path(), "["); !isInList {
+		if !strings.Contains(storedField.Path(), "[") { // The field is in no list.
 			s.defaultedStructs = append(s.defaultedStructs, storedField.Path())
 		}
 	case storedField.IsScalar() && sent[key] != nil:

@@ -207,7 +207,7 @@ func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, er
 	if err != nil {
 		return nil, err
 	}
-	if hasFile := before.File != ""; hasFile {
+	if before.File != "" {
 		return before, nil
 	}
 	return current, nil

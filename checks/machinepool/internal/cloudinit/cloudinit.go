@@ -47,7 +47,7 @@ func (m Module) Analyze() Result {
 			a.markAllUnknown()
 		}
 	}
-	if hitStepLimit := m.Runs[0].Exhausted(); hitStepLimit {
+	if m.Runs[0].Exhausted() { // It has hit the step limit.
 		a.markAllUnknown()
 	}
 	// A local without MIME-Version is judged where a resource uses it. If no such use was seen, it stays undecided.

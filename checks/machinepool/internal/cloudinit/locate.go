@@ -33,7 +33,7 @@ func locate(userData string, literals []trial.Literal, fallback hcl.Range) text 
 		rest = rest[len(next.chars):]
 		lineHasPosition = lineHasPosition || matched
 
-		if endsLine := next.chars == "\n" || rest == ""; endsLine {
+		if next.chars == "\n" || rest == "" { // The line ends here.
 			if !lineHasPosition && len(pieces) > 0 {
 				pieces[len(pieces)-1].at = fallback // One piece with a position is enough for a line.
 			}

@@ -18,11 +18,11 @@ import (
 // It splits the condition at !, && and ||, follows locals, and takes each undecided operand from the
 // run's assumptions. So var.x == "" and var.x != "" get opposite answers throughout a module.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	v, dependencies, _ := s.evaluateTracked(condition, names) // a failure is unknown
-	if isDecided := FullyKnown(v) && !dependencies.has(readsUserVariables); isDecided {
+	v, dependencies, _ := s.evaluateTracked(condition, names)   // a failure is unknown
+	if FullyKnown(v) && !dependencies.has(readsUserVariables) { // The condition is decided.
 		return isCertainlyTrue(v)
 	}
-	if hasBudgetLeft := s.run.chargeSteps(stepsPerBlock); !hasBudgetLeft {
+	if !s.run.chargeSteps(stepsPerBlock) { // The budget is used up.
 		return isCertainlyTrue(v)
 	}
 

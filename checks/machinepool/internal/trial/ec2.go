@@ -79,7 +79,7 @@ type ec2Filter struct {
 // ec2Filters turns the arguments of aws_instances into filters, as the provider does.
 func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 	states := source.Value("instance_state_names")
-	if isUnset := KnownText(states) == ""; isUnset {
+	if KnownText(states) == "" {
 		states = StringList("running")
 	}
 	filters = []ec2Filter{{"instance-state-name", states}}
@@ -109,7 +109,7 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool {
 	text := KnownText(f.values)
 	values := strings.Split(text, "\n") // KnownText puts each element on a line.
-	if hasWildcard := strings.ContainsAny(text, "*?"); hasWildcard {
+	if strings.ContainsAny(text, "*?") {
 		return nil
 	}
 

@@ -36,7 +36,7 @@ func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, hand
 
 	// Modules use these functions to test whether the cluster exports anything. It is assumed to have
 	// one output, of unknown name.
-	if isWholeVariable := e.role == allExports; isWholeVariable {
+	if e.role == allExports {
 		switch name {
 		case "jsonencode":
 			return cty.StringVal(exportsJSON), true

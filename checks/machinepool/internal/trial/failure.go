@@ -68,7 +68,7 @@ func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
 	if !r.ReadsClusterOutputs(f) {
 		return false
 	}
-	if dependsOnMachines := f.exprDependencies.has(readsMembers); dependsOnMachines {
+	if f.exprDependencies.has(readsMembers) { // It depends on the machines.
 		return false // the input only serves to find the pool's machines
 	}
 	withUnknownOutputs := r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud)

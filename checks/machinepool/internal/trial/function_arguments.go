@@ -48,15 +48,15 @@ func argumentFor(name string, args []cty.Value, n int) cty.Value {
 		"sensitive", "nonsensitive", "chomp", "trimspace", "lower", "upper":
 		return v
 	case "slice", "element", "chunklist", "lookup":
-		if isCollection := n == 0; isCollection {
+		if n == 0 { // This is the collection.
 			return v
 		}
 	case "replace", "trim", "trimprefix", "trimsuffix":
-		if isSearchText := n == 1; !isSearchText && isMultiline(args[0]) {
+		if n != 1 && isMultiline(args[0]) { // Argument 1 is the text to search for.
 			return markIfUnknown(v)
 		}
 	case "indent":
-		if isText := n == 1; isText {
+		if n == 1 { // This is the text.
 			return v
 		}
 	case "length":

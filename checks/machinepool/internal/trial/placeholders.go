@@ -83,7 +83,7 @@ func (p placeholders) valueOf(name string) string {
 	case "address":
 		return p.member.address()
 	}
-	if isGroupMember := p.resource == nil; isGroupMember {
+	if p.resource == nil { // It is a member of a group.
 		return p.member.Zone // Its only other placeholder is {zone}.
 	}
 	// Any other name is an argument of the resource, such as {availability_zone}.

@@ -102,7 +102,7 @@ func (u *unknownSearch) searchReference(s *scope, reference hcl.Traversal) Unkno
 		return UnknownCause{}
 	case "var":
 		name := shape.StepName(reference, 1)
-		if isSetByCaller := s.call != nil && s.call.Arguments[name] != nil; isSetByCaller {
+		if s.call != nil && s.call.Arguments[name] != nil { // The caller sets the variable.
 			return u.searchExpr(s.parent, s.call.Arguments[name].Expr)
 		}
 	}

@@ -34,7 +34,7 @@ func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 // rootVariableValue returns the run's sample value for a variable that the controller sets, and the
 // default for one that users set.
 func (s *scope) rootVariableValue(v *module.Variable) cty.Value {
-	if isSetByController := s.run.evaluator.inputBit(v.Name) != 0; isSetByController {
+	if s.run.evaluator.inputBit(v.Name) != 0 { // The controller sets the variable.
 		return s.run.readInput(v.Name)
 	}
 	if s.run.evaluator.userVariablesUnknown {

@@ -80,7 +80,7 @@ func builtinUsageOf(patches model.Value) builtinUsage {
 
 // readsOnlyTopology reports whether a read yields only values from spec.topology.
 func readsOnlyTopology(r patchvars.Read) bool {
-	if isUserVariable := !r.Touches("builtin"); isUserVariable {
+	if !r.Touches("builtin") { // It is one of the user's variables.
 		return true
 	}
 	return slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)

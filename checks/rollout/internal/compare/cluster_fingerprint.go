@@ -31,7 +31,7 @@ func (t *topology) fingerprint() []byte {
 	if isEdited || patchesMayTellClustersApart {
 		return nil
 	}
-	if nameIsValid := dnsLabel.MatchString(t.new.Name); !nameIsValid {
+	if !dnsLabel.MatchString(t.new.Name) {
 		return nil
 	}
 	// If a patch changes from {{ .builtin.cluster.name }} to "prod", all Clusters roll except prod.

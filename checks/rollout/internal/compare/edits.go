@@ -102,7 +102,7 @@ func (d *treeDiffer) walk(old, changed, parent model.Value) (any, bool) {
 	case listOrAbsent(old) && listOrAbsent(changed):
 		if items, ok := pairItems(old.Items(), changed.Items()); ok && len(items) > 0 {
 			container := changed
-			if listIsRemoved := !changed.Present(); listIsRemoved {
+			if !changed.Present() { // The list is removed.
 				container = parent
 			}
 			out := d.walkItems(items, container)

@@ -16,7 +16,7 @@ var dnsLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
 func (t *topology) newClusterFingerprint() []byte {
 	cluster := t.new
 	class := t.after.blueprint
-	if baseIsEmpty := t.assessment.Base.Objects() == 0; !baseIsEmpty {
+	if t.assessment.Base.Objects() != 0 {
 		return nil
 	}
 	hasVariables := len(cluster.Placeholders) > 0

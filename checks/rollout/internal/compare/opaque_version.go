@@ -28,7 +28,7 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 		v := o.Follow(p.Field)
 		// The value may also contain a resolved variable, which may differ.
 		sameValue := v.IsScalar() && v.Text() == other.Follow(p.Field).Text()
-		if canFill := sameValue && isSharedVersion(p, other); !canFill {
+		if !sameValue || !isSharedVersion(p, other) {
 			unresolved = append(unresolved, p)
 			continue
 		}

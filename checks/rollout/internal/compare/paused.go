@@ -113,7 +113,7 @@ func (t *topology) upgradeHookReason() wording.Reason {
 	if hook == "" || firstUpgradeHook(t.new) != "" {
 		return wording.Reason{}
 	}
-	if noUpgradeWaits := t.observedControlPlane() != nil && !t.isControlPlaneBehind(); noUpgradeWaits {
+	if t.observedControlPlane() != nil && !t.isControlPlaneBehind() { // No upgrade is waiting.
 		return wording.Reason{}
 	}
 	return upgradeHookRemoved.With(hook)

@@ -80,7 +80,7 @@ func (m *assessment) providerCauses(p *pool, c *providerChange, prediction provi
 		edits, _ := findEdits(from, to) // both objects were decoded before
 		for i, e := range edits {
 			cause := object.cause(e)
-			if isPoolItself := object.new == p.new; !isPoolItself {
+			if object.new != p.new { // It is not the pool itself.
 				cause.Via = []string{object.new.Kind + " " + object.new.Namespace + "/" + object.new.Name}
 			}
 			all = append(all, cause)

@@ -111,7 +111,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 	if needsWholeClass {
 		return t.withCausesAndSchedule(unknown(classNote), p, comparison)
 	}
-	if needsManualRollout := comparison.manualReason != ""; needsManualRollout {
+	if comparison.manualReason != "" { // It needs a manual rollout.
 		return t.withCausesAndSchedule(unknown(manualRolloutNote(p.title(), comparison.manualReason)), p, comparison)
 	}
 	if comparison.replaces {
@@ -149,7 +149,7 @@ func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComp
 	if reason := t.resumeReason(p); !reason.IsZero() {
 		result = unknown(t.assessment.pendingChangesNote(reason))
 	}
-	if isScheduledForLater := !comparison.due.IsZero(); isScheduledForLater {
+	if !comparison.due.IsZero() { // It is scheduled for later.
 		return t.withCausesAndSchedule(result, p, comparison)
 	}
 	return result

@@ -89,7 +89,7 @@ func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
 	case otherFieldsEdited:
 		return false
 	case onlySizeEdited:
-		if lacksTemplates := len(t.after.blueprint.Missing) > 0; lacksTemplates && !t.samePoolInputs(p) {
+		if len(t.after.blueprint.Missing) > 0 && !t.samePoolInputs(p) { // Missing lists the templates that the input lacks.
 			return false // an inline patch may read the size, and could not be applied
 		}
 	}

@@ -161,7 +161,7 @@ func (p Pool) InTopology() bool { return p.pool.topology != nil }
 
 // Entry is the pool's part of spec.topology. It is absent for a standalone pool.
 func (p Pool) Entry() model.Value {
-	if sharesOtherClustersResult := p.Object != p.pool.new; sharesOtherClustersResult {
+	if p.Object != p.pool.new { // It shares the result of another Cluster.
 		return p.TopologyEntry(p.Object)
 	}
 	return p.pool.entry

@@ -76,7 +76,7 @@ func overtakingFinding(change *compare.Change, p compare.Pool, controlPlane *mod
 		return model.Finding{}, false
 	}
 	kind := infrastructureKind(p)
-	if isManagedService := strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA"); isManagedService {
+	if strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") { // It is a managed service.
 		f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s would ask for %s before its control plane runs that version, so expect errors from the managed Kubernetes service until the control plane is upgraded", p.Title(), poolVersion))
 		f.Severity = model.Info
 		return f, true

@@ -41,7 +41,7 @@ var replicasReset = Rule{Meta: model.Meta{
 
 	f := p.Finding(dropped.Parent, fmt.Sprintf("the change removes replicas, which then defaults to %s, so %d of the %d machines of %s would be deleted", origin, oldSize-newSize, oldSize, p.Title()))
 	if p.InTopology() && p.Class() == nil {
-		if isControlPlane := p.Pool == ""; isControlPlane {
+		if p.Pool == "" { // It is the control plane.
 			f.Message += ", if the control plane is a KubeadmControlPlane"
 		} else {
 			f.Message += ", unless the ClusterClass sets the autoscaler annotations for the pool"

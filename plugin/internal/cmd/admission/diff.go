@@ -109,7 +109,7 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	if err != nil {
 		return nil, err
 	}
-	if refusesRequests := !current.Warns; refusesRequests && refusesAsInvalid(obj) {
+	if !current.Warns && refusesAsInvalid(obj) { // A policy that does not warn refuses requests.
 		lines = append(lines, "upgrade now: this policy refuses with HTTP 422, so a forced apply (kubectl, Flux, Argo CD) deletes the object and its machines")
 	}
 	// Early releases of this policy lacked the match condition that exempts controllers.

@@ -190,7 +190,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	}
 	if o.removeExpired {
 		store.dropExpired(o.flags.Input.Clock)
-	} else if seesSameAsCI := len(run.releases.withoutDownloads) == 0; seesSameAsCI && o.flags.Base.Ref != "" {
+	} else if len(run.releases.withoutDownloads) == 0 && o.flags.Base.Ref != "" {
 		store.dropObsolete(run.managementClusters)
 	}
 	store.leaveDeletedNamespaces(run.managementClusters)

@@ -44,7 +44,7 @@ func releasesOf(chart string, run *gateRun) []string {
 				continue
 			}
 			release := ""
-			if isInstalled := obj.Origin.By != ""; isInstalled {
+			if obj.Origin.By != "" { // It is installed.
 				release = obj.Origin.Unit
 			}
 			releases = append(releases, release)

@@ -156,7 +156,7 @@ func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 // servesOtherTarget reports whether another management cluster than that of r may still need an entry.
 func (s *approvalStore) servesOtherTarget(e approval.Entry, r approvalRecord) bool {
 	// `approve POOL@DIGEST` compares no change, and does not know which cluster's pool is meant.
-	if comparesNoChange := len(s.needsApproval) == 0; comparesNoChange {
+	if len(s.needsApproval) == 0 { // The run compares no change.
 		return e.Target != "" && !e.Expired(s.now)
 	}
 	return slices.ContainsFunc(s.ledger.NeededIn(e), func(target string) bool {

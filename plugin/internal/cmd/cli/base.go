@@ -162,7 +162,7 @@ func refForOtherClones(ctx context.Context, repository git.Repository, written, 
 	}
 	// The author may not have fetched the latest commit of a remote branch, but needs only the fork point.
 	// Other names, such as main or HEAD^, can mean something else there.
-	if isRemoteBranch := strings.HasPrefix(target, "origin/") && !strings.ContainsAny(target, "~^@"); isRemoteBranch {
+	if strings.HasPrefix(target, "origin/") && !strings.ContainsAny(target, "~^@") { // It is a remote branch.
 		return target + "...HEAD"
 	}
 	if commit := repository.Commit(ctx, resolved); commit != "" {

@@ -180,7 +180,7 @@ func (c *invocation) baseInput() (names []string, stdin []byte, err error) {
 // validateResourceList rejects ambiguous or malformed items, which might otherwise pass unchecked.
 func validateResourceList(root model.Value) error {
 	for _, d := range model.RepeatedKeys(root, model.Origin{File: "<stdin>"}) {
-		if isTopLevel := !strings.ContainsAny(d.Path, ".["); isTopLevel {
+		if !strings.ContainsAny(d.Path, ".[") { // It is a top-level key.
 			return fmt.Errorf("<stdin>:%d: key %s appears twice, first in line %d", d.Second.Line, d.Path, d.First.Line)
 		}
 	}

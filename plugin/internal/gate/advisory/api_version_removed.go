@@ -78,7 +78,7 @@ func afterChange(in Input) []*model.Object {
 // appliedAs reports whether the manifest of an object has the given API version. The API server returns
 // a stored object in any version, so its last-applied annotation and managed fields are checked.
 func appliedAs(o *model.Object, apiVersion string) bool {
-	if isManifest := o.Rendered(); isManifest {
+	if o.Rendered() { // It is a manifest, and not from a cluster.
 		return o.APIVersion == apiVersion
 	}
 	var applied struct {

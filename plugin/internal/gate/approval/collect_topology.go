@@ -35,7 +35,7 @@ func (s *manifestCollector) includeTopologyPool(ref model.Reference, pool rollou
 		spec := e.object.Get("spec")
 		e.addFieldsExcept("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
 		classEntry := spec.Get("controlPlane")
-		if isWorker := pool.Pool != ""; isWorker {
+		if pool.Pool != "" { // It is a worker pool.
 			classEntry = workerEntry(spec, pool, "class", entry.Get("class").Text())
 		}
 		e.addFieldsExcept("pool", classEntry, poolInPlaceFields...)

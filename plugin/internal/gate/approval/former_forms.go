@@ -29,7 +29,7 @@ func (m *Matcher) PoolInFormerForms(r rollout.Rollout) gate.Approval {
 				return answer, true
 			}
 		}
-		if isUnit := s.Action == Apply; isUnit {
+		if s.Action == Apply { // The subject is a unit.
 			for _, s.unitDigest = range chartDigests {
 				if answer, matched := m.match(s); matched {
 					return answer, true

@@ -40,7 +40,7 @@ func (l *Ledger) Add(objects []*model.Object) error {
 // the cluster before the change that it is for.
 func (l *Ledger) AddBase(objects []*model.Object) {
 	for _, o := range objects {
-		if isLive := !o.Rendered(); isLive {
+		if !o.Rendered() { // It comes from a cluster.
 			continue
 		}
 		_ = l.base.addManifest(o) // A change that repairs a damaged approval must be able to pass.

@@ -105,7 +105,7 @@ func jointApproval(first, last gate.Approval) gate.Approval {
 	if first.Opens.After(last.Opens) {
 		first, last = last, first
 	}
-	if isExpired := first.Reason == "" && first.Opens.IsZero(); isExpired {
+	if first.Reason == "" && first.Opens.IsZero() { // The approval has expired.
 		return first
 	}
 	if last.Reason != "" && last.Reason != first.Reason {
@@ -128,7 +128,7 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 //	All are used up, or for another state.      false    has a Problem that says so of the last
 //	There is no entry, or only history.         false    is empty
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
-	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" {
+	if s.Action == Apply && s.unitDigest == "" { // Only a unit has the action Apply.
 		return gate.Approval{}, false // Without a digest, no entry can be for this state.
 	}
 
@@ -141,7 +141,7 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 			continue
 		}
 		answer, matched = m.checkWindow(e), true
-		if isValidNow := answer.Reason != ""; isValidNow {
+		if answer.Reason != "" { // The approval is valid now.
 			m.Ledger.recordMatch(e, s.Target)
 			break
 		}

@@ -100,7 +100,7 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 		return old == nil || canonical(old.Follow(path)) != canonical(o.Follow(path))
 	}
 	// r.Because lists the edited fields for which the pool rolls. For a NodePool, it has only the first.
-	if causesAreIncomplete := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind; causesAreIncomplete {
+	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind { // Its causes are incomplete.
 		return differs("spec") || differs("data")
 	}
 	// Only the causes are compared, since a live object has defaults that a manifest lacks.

@@ -25,7 +25,7 @@ func (e *excerpt) withoutTokens() *excerpt {
 	if !hasToken {
 		return e // The caller can reuse the digests that it has.
 	}
-	if hasTokenAndItsDigest := len(out.fields) < len(e.fields); hasTokenAndItsDigest {
+	if len(out.fields) < len(e.fields) { // It has a token and that token's digest.
 		return e // Merging the two would hide an edit.
 	}
 	return &out

@@ -63,7 +63,7 @@ func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference)
 			continue
 		}
 		if len(outcome.Old) == 0 {
-			if wasAddedLater := slices.ContainsFunc(outcome.Desired, cluster.Reports); wasAddedLater {
+			if slices.ContainsFunc(outcome.Desired, cluster.Reports) { // It was added later.
 				inBase.absent = true
 			}
 			continue

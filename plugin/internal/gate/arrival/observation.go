@@ -161,7 +161,7 @@ func (obs observation) hadValuesBefore(committed time.Time) bool {
 	limit := committed.Add(-clockSkew)
 	for _, f := range obs.fields {
 		written := f.lastWritten(obs.live)
-		if isKnownToBeOlder := !written.IsZero() && written.Before(limit); !isKnownToBeOlder {
+		if written.IsZero() || !written.Before(limit) { // It is not known to be older.
 			return false
 		}
 	}

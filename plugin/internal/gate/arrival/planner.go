@@ -52,7 +52,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 	p.Notes = lists.Distinct(p.Notes)
 	p.Unevaluated = lists.Distinct(p.Unevaluated)
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
-		if wasRendered := !u.Pending; wasRendered {
+		if !u.Pending { // It was rendered.
 			p.Inputs = append(p.Inputs, u.InputFiles...)
 		}
 	}

@@ -36,7 +36,7 @@ func (p *planner) recordRenderFailures(failures []evaluate.Gap) {
 // mayOmitObjects reports whether whole objects that the user cares about may be missing from the output,
 // as when a chart is not available.
 func mayOmitObjects(failure evaluate.Gap) bool {
-	if ignoredByUser := failure.Excluded; ignoredByUser {
+	if failure.Excluded { // The user ignores it.
 		return false
 	}
 	if failure.Cause == render.MattersIfChanged {

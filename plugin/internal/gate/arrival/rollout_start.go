@@ -80,7 +80,7 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 
 	start := &p.follower.progressOfPool(live).rollout
 	record := rolloutRecordOf(live.Object)
-	if syncHasBegun := p.hasEditWithStatus(pool, applied); !syncHasBegun {
+	if !p.hasEditWithStatus(pool, applied) { // The sync has not begun.
 		*start = rolloutStart{state: rolloutAwaited, before: record}
 		return propagation.Delay{}
 	}
@@ -92,7 +92,7 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 	case start.state == rolloutNotPolled:
 		// The command started after the sync, so only timestamps can show that the rollout is over.
 		*start = rolloutStart{state: rolloutAwaited, before: record}
-		if rolledSinceSync := !record.changedAt.Before(p.earliestArrival(pool)); rolledSinceSync {
+		if !record.changedAt.Before(p.earliestArrival(pool)) { // It has rolled since the sync.
 			start.state = rolloutSeen
 		}
 	}

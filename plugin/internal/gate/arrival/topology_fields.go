@@ -59,7 +59,7 @@ func (e *edit) scalesOrUpgrades(p *Pool) bool {
 // hasEntryAt reports whether a path may lead to the pool's entry in a topology. An index may be that of any worker.
 func (p *Pool) hasEntryAt(entryPath diff.Path) bool {
 	last := entryPath[len(entryPath)-1]
-	if isControlPlane := p.Entry == ""; isControlPlane {
+	if p.Entry == "" { // It is the control plane.
 		return last.Name == "controlPlane"
 	}
 	list := entryPath[len(entryPath)-2].Name

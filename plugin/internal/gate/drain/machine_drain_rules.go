@@ -18,7 +18,7 @@ func drainRules(in Input, pools []*pool) ([]clusterv1.MachineDrainRule, error) {
 	p := pools[0]
 	namespace := p.machineNamespace()
 	existing := p.objects.listBefore(forecast.RuleKind, namespace)
-	if baseIsLive := in.ReadRules != nil; baseIsLive {
+	if in.ReadRules != nil { // The base is a live cluster.
 		var err error
 		if existing, err = in.ReadRules(namespace); err != nil {
 			return nil, err

@@ -212,7 +212,7 @@ func (t *nodeTemplate) maySetLabel(key string) bool {
 		return true
 	}
 
-	if isManagedByClusterAPI := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0; isManagedByClusterAPI {
+	if len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0 { // Cluster API manages this label.
 		return false // it would come from the Machine's labels, which lack it
 	}
 	return t.unmodeledInputs != ""

@@ -128,7 +128,7 @@ func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
 	if base == nil {
 		return nil
 	}
-	if ownsNoFiles := u.OwnedDigest() == "" && base.OwnedDigest() == ""; ownsNoFiles {
+	if u.OwnedDigest() == "" && base.OwnedDigest() == "" { // The unit owns no files.
 		return nil
 	}
 

@@ -18,7 +18,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if err := g.approvals.load(in); err != nil {
 		return gatedVerdicts{}, err
 	}
-	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
+	if in.Base != nil && in.Base.Proves() { // The base is a cluster or a dump.
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
 	lookup := approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed), poolsInClusterOf: indexByCluster(in.Rollouts)}
@@ -117,7 +117,7 @@ func (a Approvals) load(in *gate.Input) error {
 		// An approval that the base already has was given for an earlier change, and is used up.
 		ledger.AddBase(in.Base.Every(approval.Kind))
 	}
-	if ignoresApprovalsInInput := a.OnlyLedger; ignoresApprovalsInInput {
+	if a.OnlyLedger { // Approvals in the input do not count.
 		return nil
 	}
 	return ledger.Add(in.New.Every(approval.Kind))

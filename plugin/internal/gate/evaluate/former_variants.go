@@ -34,7 +34,7 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 
 	changedGaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return isNewOrChangedGap(withDefaults, gap) })
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
-	if valuesAreUnchanged := !variant.Edited; valuesAreUnchanged {
+	if !variant.Edited { // The values are unchanged.
 		// Only the chart is edited, so any approval of that edit counts, also one for a gap of the base.
 		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(baseVersionOf(withDefaults)))
 	}
@@ -64,7 +64,7 @@ func digestsBeforeVariants(g Gap) []string {
 	if !isChart {
 		return nil
 	}
-	if mayUseEditedClass := len(g.classEdits) > 0; mayUseEditedClass {
+	if len(g.classEdits) > 0 { // It may use an edited class.
 		return nil // the approval must also cover that ClusterClass edit, which the digests below do not
 	}
 

@@ -77,7 +77,7 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 		}
 	}
 	// The approval of a Kustomization covers a HelmRelease in it, but not an edit of that release's chart.
-	if ownFilesAreEdited := hasEditsBeyondRepair(a.gate.change, u); ownFilesAreEdited {
+	if hasEditsBeyondRepair(a.gate.change, u) { // Its own files are edited.
 		return gate.Approval{}
 	}
 	return approvalOfAll(a.changedSuppliers(u), func(supplier *target.Unit) gate.Approval {

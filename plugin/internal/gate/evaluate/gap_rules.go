@@ -169,7 +169,7 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 
 func classEditMayRoll(edit pipeline.ClassEdit) bool {
 	c := compareObjects(edit.Old, edit.Object, edit.WhyMayChange)
-	if isUnchanged := c == nil; isUnchanged {
+	if c == nil { // It is unchanged.
 		return false
 	}
 	c.role = kinds.RoleOf(edit.Object.GroupKind())

@@ -75,7 +75,7 @@ type gapFinder struct {
 
 func (f *gapFinder) collectFromHead() {
 	for _, u := range f.change.Units.Head {
-		if selectedByUser := u.SelectedOnEitherSide(); !selectedByUser {
+		if !u.SelectedOnEitherSide() { // The user has not selected it.
 			continue
 		}
 		// Skip a folder that the change takes out of `resources`. A file that its kustomization.yaml does not

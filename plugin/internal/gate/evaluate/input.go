@@ -45,7 +45,7 @@ func prepare(change *pipeline.Change, scope *pipeline.Scope, kapp *kapp, options
 		missing.notes = unresolved.notes
 		missing.onlyInBase = onlyInBase(mgmt)
 	}
-	if gateIsOn := options.Limits.Active(); gateIsOn {
+	if options.Limits.Active() { // The gate is on.
 		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
 	}
 

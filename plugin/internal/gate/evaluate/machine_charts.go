@@ -20,7 +20,7 @@ import (
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, guessed []machineChart
 	for _, u := range headAndBaseUnits(change) { // each Helm release or Kustomization, after and before the change
-		if renderWasSkipped := u.Pending; renderWasSkipped {
+		if u.Pending { // Its render was skipped.
 			continue
 		}
 		isPoolOrTemplate := target.ShapesMachines(machineKinds)
@@ -50,7 +50,7 @@ func keysFromTemplates(u *target.Unit, outputHasMachines bool) (found []machineC
 	isComplete = true
 	for _, c := range charts {
 		keys, isChartAvailable := chart.KeysOf(c)
-		if hasMachineTemplates := keys != nil; hasMachineTemplates {
+		if keys != nil { // It has machine templates.
 			found = append(found, withValuesOf(u, keys.Clone()))
 			continue
 		}

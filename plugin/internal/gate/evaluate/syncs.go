@@ -62,7 +62,7 @@ func syncOfOutcome(o *apply.Outcome) syncID {
 // editedSyncs returns the syncs to which the change gives something to apply, apart from approvals.
 func editedSyncs(change *pipeline.Change) map[syncID]bool {
 	edited := map[syncID]bool{}
-	if isPlainInput := change.BaseIsPlain() && len(change.Units.Head) == 0; isPlainInput && editsAnySpec(change.Scopes[0]) {
+	if change.BaseIsPlain() && len(change.Units.Head) == 0 && editsAnySpec(change.Scopes[0]) { // This is for plain manifests on both sides.
 		edited[syncOfHeadUnit(plainUnit(nil))] = true
 	}
 	for _, scope := range change.Scopes {

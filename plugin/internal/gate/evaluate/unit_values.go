@@ -84,7 +84,7 @@ func valueCreators(units []*target.Unit) map[kinds.Link][]*target.Unit {
 			continue // A chart that no release installs is not applied, so it creates nothing.
 		}
 		for _, o := range u.Objects {
-			if holdsValues := manifest.ContentOf(o.GroupKind()) == manifest.ConfigMapsAndSecrets; holdsValues {
+			if manifest.ContentOf(o.GroupKind()) == manifest.ConfigMapsAndSecrets { // It may hold values.
 				creators[o.Link()] = append(creators[o.Link()], u)
 			}
 		}

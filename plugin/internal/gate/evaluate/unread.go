@@ -105,7 +105,7 @@ func anyUnit(*target.Unit) bool { return true }
 // includeUnit selects the releases whose charts are tried.
 func (d scriptInputDetector) riskFromSharedKey(name string, includeUnit func(*target.Unit) bool) *fileRisk {
 	before, after := d.change.Files[name].ChangedKeys()
-	if changesValues := len(before)+len(after) > 0; !changesValues {
+	if len(before)+len(after) == 0 { // No values change.
 		return nil
 	}
 	if d.valuesOfUninstalledCharts()[name] {

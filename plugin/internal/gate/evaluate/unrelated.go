@@ -45,7 +45,7 @@ func removesController(g Gap) bool {
 // removesGitOpsToolOfPools reports whether a gap that the change removes installs Flux or Argo CD in a
 // cluster where that tool applies pools.
 func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
-	if changeRemovesGap := g.InBase; !changeRemovesGap {
+	if !g.InBase { // The change does not remove the gap.
 		return false
 	}
 

@@ -125,9 +125,9 @@ func lacksClassOf(mgmt management.Cluster, o *model.Object) bool {
 }
 
 func (u *templateUse) addPoolOrWrapper(o *model.Object) {
-	if isPoolOrCluster := kinds.HasVerdict(o.GroupKind()); isPoolOrCluster {
+	if kinds.HasVerdict(o.GroupKind()) { // It is a pool or a cluster.
 		u.ofPools = append(u.ofPools, manifest.References(o)...)
-	} else if mayBeWrapper := !kinds.IsMachineAPIGroup(o.Group()); mayBeWrapper {
+	} else if !kinds.IsMachineAPIGroup(o.Group()) { // It may be a wrapper.
 		u.addWrapper(o)
 	}
 }

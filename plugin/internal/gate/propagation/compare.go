@@ -151,7 +151,7 @@ func (t *poll) comparePool(pool topologyPool, desired *engine.Desired) compariso
 	case pools.MachinePoolKind:
 		generated = desired.MachinePools[entry]
 	}
-	if awaitsUpgrade := pool.versionDelay().Stage != Arrived; awaitsUpgrade {
+	if pool.versionDelay().Stage != Arrived { // The pool awaits its upgrade.
 		return comparison{} // the controller does not update a pool until it is its turn to upgrade
 	}
 	// Generated names end in random letters, and patches can copy them into templates.

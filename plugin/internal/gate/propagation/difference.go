@@ -82,7 +82,7 @@ func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 func keysWrittenByApply(p diff.Pair, owned model.Value) []string {
 	keys := diff.Keys(p.New)
 	ownedKeys := diff.Keys(owned)
-	if ownsWholeMap := owned.Present() && len(ownedKeys) == 0; ownsWholeMap && len(keys) > 0 {
+	if owned.Present() && len(ownedKeys) == 0 && len(keys) > 0 { // A manager that owns a map, but none of its keys, owns the whole map.
 		return diff.Keys(p.New, p.Old)
 	}
 	for _, key := range ownedKeys {

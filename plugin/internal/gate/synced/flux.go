@@ -140,7 +140,7 @@ func readKustomization(s *model.Snapshot, o *model.Object) *applier {
 	if c, checking := ReachedHealthChecks(o); checking {
 		applied = append(applied, status.Get("lastAttemptedRevision").Text())
 		generation, _ := o.Get("metadata", "generation").Int()
-		if appliedLatestSpec := c.ObservedGeneration == generation; appliedLatestSpec {
+		if c.ObservedGeneration == generation { // It has applied the latest spec.
 			a.whyPending = ""
 			a.awaitsFirstAttempt = false
 		}

@@ -107,7 +107,7 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 // project's manifest has spec.roles, because each sync of that manifest replaces the whole list.
 func (a *argoChecker) missingRoleAdvice(policyLine string) string {
 	policy := fmt.Sprintf("the policy %q", policyLine)
-	if isShared := a.preflight.pod.Labels[install.JobLabel] != install.JobName(a.app.Name); isShared {
+	if a.preflight.pod.Labels[install.JobLabel] != install.JobName(a.app.Name) { // The preflight is shared.
 		// The role must cover all Applications that share the token, and the Job does not record their pattern.
 		policy = "the policy that preflight init prints"
 	}
@@ -147,7 +147,7 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 		}
 	}
 
-	if isInThisCluster := a.localServer != nil; !isInThisCluster {
+	if a.localServer == nil { // Argo CD runs in another cluster.
 		return errors.New("the certificate of " + a.serverURL.Host + " is not in this cluster's Argo CD Secrets")
 	}
 	served, err := a.cluster.Certificate(ctx, a.argoNamespace())

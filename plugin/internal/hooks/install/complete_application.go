@@ -145,7 +145,7 @@ func (c *hookCompleter) completeSet(set *model.Object, apps []*model.Object) err
 	}
 
 	project := c.projectOfSet(set)
-	if isTemplated := isInvalidName(project); isTemplated { // such as {{.project}}
+	if isInvalidName(project) { // It is a template, such as {{.project}}.
 		return fmt.Errorf("ApplicationSet %s has a variable for its project, and the Job's token belongs to one project: name that project with --project", set.Name)
 	}
 	argo.Project = project

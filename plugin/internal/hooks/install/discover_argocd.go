@@ -75,7 +75,7 @@ func (c *hookCompleter) discoverCertificate(ctx context.Context, live *inspect.A
 	argo.CASecret = certificate.Secret
 	if len(certificate.CA) > 0 && certificate.TrustedBy(certificate.CA) {
 		argo.CAKey = "ca.crt"
-	} else if isPubliclySigned := certificate.TrustedBy(nil); isPubliclySigned {
+	} else if certificate.TrustedBy(nil) { // A public CA has signed it.
 		argo.CA = cmp.Or(argo.CA, SystemCA)
 	}
 	if certificate.Expiry().Before(time.Now()) {

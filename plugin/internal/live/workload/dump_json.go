@@ -89,7 +89,7 @@ func (s *jsonSplitter) scan(chunk []byte) error {
 		default:
 			continue
 		}
-		if isInsideItem := depthBefore > s.itemDepth; isInsideItem {
+		if depthBefore > s.itemDepth { // It is inside an item.
 			continue
 		}
 

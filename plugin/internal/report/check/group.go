@@ -50,7 +50,7 @@ func (g classGroup) title() string { return "ClusterClass " + g.class }
 func (g classGroup) rolloutText() string {
 	var pools, controlPlanes []rollout.Rollout
 	for _, r := range g.poolsWithAnswer(rollout.Yes) {
-		if isControlPlane := r.Pool == ""; isControlPlane {
+		if r.Pool == "" { // It is the control plane.
 			controlPlanes = append(controlPlanes, r)
 		} else {
 			pools = append(pools, r)

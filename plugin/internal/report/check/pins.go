@@ -25,7 +25,7 @@ func (d *Check) poolsDependingOnPins() []string {
 		}
 
 		pools := newlyPinnedPools(c.Change)
-		if pinsLimitControlPlane := c.Headroom != nil; pinsLimitControlPlane {
+		if c.Headroom != nil { // Pins limit the control plane.
 			pools = slices.Concat(pools, poolsHeldByPin(c.Stays), poolsUpgradedByPin(c.Change))
 		}
 		out = append(out, lists.Distinct(pools)...)

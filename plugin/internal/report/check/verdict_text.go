@@ -228,7 +228,7 @@ func (v *Verdict) failureText() string {
 // rolloutWarnings says if machines are replaced more than once, or if new machines would not start.
 func (v *Verdict) rolloutWarnings() string {
 	text := ""
-	if upgradeHasSeveralSteps := v.totalReplacements > 0; upgradeHasSeveralSteps {
+	if v.totalReplacements > 0 { // The upgrade has several steps.
 		text = ", with "
 		if slices.ContainsFunc(v.Impact[rollout.Yes], func(r rollout.Rollout) bool { return r.Machines == nil }) {
 			text += "at least "

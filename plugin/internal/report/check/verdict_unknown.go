@@ -14,10 +14,10 @@ import (
 // unknownText returns the clause of the verdict that says what could not be evaluated, such as "38 pools
 // could not be evaluated". It returns "" if there is nothing to add to the other clauses.
 func (v *Verdict) unknownText() string {
-	if canNamePoolsChangesOrUnits := v.unknown.hasSpecificParts(); canNamePoolsChangesOrUnits {
+	if v.unknown.hasSpecificParts() {
 		return display.JoinNonEmpty(", ", joinUnevaluated(v.unknownPoolsText(), v.unevaluatedChangesText()), v.unrenderedUnitsText())
 	}
-	if furtherMachinesMayRoll := v.unknown.mayRoll(); !furtherMachinesMayRoll {
+	if !v.unknown.mayRoll() { // No further machines may roll.
 		return ""
 	}
 
@@ -63,7 +63,7 @@ func (v *Verdict) unknownPoolsText() string {
 	}
 
 	counts := strings.Join(unknownPoolTexts(pools, ""), ", ")
-	if hasRoomForReason := v.quotesPoolReason(); hasRoomForReason {
+	if v.quotesPoolReason() {
 		return display.JoinNonEmpty(": ", counts, v.unknown.firstMissing.descriptionFor(missingForPool))
 	}
 	return counts

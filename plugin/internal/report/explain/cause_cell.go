@@ -123,7 +123,7 @@ func shortenedCause(l *Line, width int) string {
 	if !cell.fits(width) {
 		cell.kind = "" // the least informative part
 	}
-	if hasMiddle := len(cell.segments) > 2; hasMiddle && !cell.fits(width) {
+	if len(cell.segments) > 2 && !cell.fits(width) {
 		cell = cell.withoutMiddleSegments(width)
 	}
 	return display.WithoutEnd(display.Clean(cell.String()), width)

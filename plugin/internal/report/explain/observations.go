@@ -47,7 +47,7 @@ func (l *Line) otherObservations() []health.Observation {
 
 // quotedText leaves out the reason of an Event or a failure field, as a cause does.
 func quotedText(o health.Observation) string {
-	if isCondition := o.Type != ""; isCondition {
+	if o.Type != "" { // It is a condition.
 		return o.Text()
 	}
 	return strings.TrimPrefix(o.Text(), o.Reason+": ")

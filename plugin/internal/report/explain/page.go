@@ -198,7 +198,7 @@ func (p poolPage) waitingSection() pageSection {
 // waitSentence says what the pool waits for. That is worded as the fault which it becomes at its time limit. A
 // Healthy pool has no fault yet, so its page only introduces the condition, which waitDetails quotes.
 func (p poolPage) waitSentence() string {
-	if quotesCondition := p.wait.Report.Type != ""; quotesCondition && p.Health == health.Healthy {
+	if p.wait.Report.Type != "" && p.Health == health.Healthy { // A report with a type quotes a condition.
 		return "This condition is recent, and affects the pool's health only if it lasts."
 	}
 	return display.Sentence(p.wait.Sentence)

@@ -16,7 +16,7 @@ import (
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
 	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
 
-	if statesKeepSameSecrets := summary.Alike; !statesKeepSameSecrets {
+	if !summary.Alike { // The states keep different Secrets.
 		sentences = append(sentences, howToBeSure(p, wide))
 		if hazard := secretstate.Hazard(summary.States); hazard != "" {
 			sentences = append(sentences, display.Sentence("warning: "+hazard))

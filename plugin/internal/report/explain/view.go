@@ -72,7 +72,7 @@ const cellLength = 320
 func (v View) BriefCause() string {
 	// A cause that we recognize has our own wording, as a sentence and in brief. For any other cause, the
 	// controller's message says more.
-	if isRecognized := v.Cause != nil && v.Cause.Brief != ""; isRecognized {
+	if v.Cause != nil && v.Cause.Brief != "" { // The cause is a recognized one.
 		return cmp.Or(v.Cause.Summary, v.Cause.Brief)
 	}
 	return display.WithoutMiddle(v.controllerCauseText(), cellLength)

@@ -64,7 +64,7 @@ func newCheckCard(i int, s check.ClusterSummary) checkCard {
 	}
 	card.Answer = cmp.Or(strings.Join(effects, "; "), "nothing rolls"+s.Proviso)
 
-	if hasTopology := s.Change != nil; hasTopology {
+	if s.Change != nil { // It has a topology.
 		card.Answer = cmp.Or(s.WhyNotPlanned(), card.Answer)
 		card.Steps, card.Notes = s.Steps(), s.Remarks()
 	}

@@ -37,7 +37,7 @@ func affectedRows(impact check.Impact) []affectedRow {
 // newAffectedRow sums up the affected pools of one Cluster, or a single NodePool.
 func newAffectedRow(pools []rollout.Rollout) affectedRow {
 	poolCount := tableCount{Text: display.Thousands(len(pools)), Value: len(pools)}
-	if standsForAllPools := pools[0].IsCluster(); standsForAllPools {
+	if pools[0].IsCluster() { // It stands for all pools of the Cluster.
 		poolCount = tableCount{Text: "all", Value: math.MaxInt32}
 	}
 

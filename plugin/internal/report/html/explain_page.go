@@ -60,7 +60,7 @@ func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
 }
 
 func newPoolCard(row htmlRow, chartByName map[string]flowchart.Drawing) any {
-	if hasNoStatus := row.Manifest() != nil; hasNoStatus {
+	if row.Manifest() != nil { // A manifest has no status.
 		return manifestCard{Row: row}
 	}
 	if p := row.NodePool(); p != nil {

@@ -147,7 +147,7 @@ func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
 func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	switch {
 	case r.Optional:
-		if isWildcard := r.Kind == ""; !isWildcard {
+		if r.Kind != "" { // An empty kind is a wildcard.
 			out.complete = append(out.complete, scope{r.GroupKind(), ""})
 		}
 		if r.Primary {

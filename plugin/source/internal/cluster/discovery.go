@@ -40,7 +40,7 @@ func (d *apiDiscovery) find(ctx context.Context, r Resource) ([]Resource, error)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	out, err := d.lookUp(ctx, r)
-	if found := err == nil && len(out) > 0; found || d.client.Fresh() {
+	if err == nil && len(out) > 0 || d.client.Fresh() {
 		return out, err
 	}
 	d.client.Invalidate()

@@ -79,7 +79,7 @@ func (w *Watch) beginRound(ctx context.Context) (*Cluster, []Change, error) {
 	}
 
 	changes, interrupted := w.cache.applyEvents()
-	if pollIsDue := !w.roundStart.Before(w.nextPoll); pollIsDue || interrupted {
+	if !w.roundStart.Before(w.nextPoll) || interrupted {
 		possibleChanges, err := w.poll(ctx)
 		if err != nil {
 			return nil, nil, err

@@ -46,7 +46,7 @@ func (w *watchCache) unwatchedKeys() []streamKey {
 
 	// A list whose watch is forbidden is always polled.
 	for key := range w.forbidden {
-		if servesList := !key.invalidatesGets; servesList {
+		if !key.invalidatesGets { // It serves a list.
 			keys = append(keys, key)
 		}
 	}

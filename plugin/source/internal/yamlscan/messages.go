@@ -53,7 +53,7 @@ func (s *splitter) isError(line []byte) bool {
 // mayHaveMessageHere reports whether a message may stand here: between documents, or in one that begins as
 // kubectl's output does. Elsewhere, as in Helm values, "Warning:" may be a key.
 func (s *splitter) mayHaveMessageHere() bool {
-	if betweenDocuments := !s.hasContent; betweenDocuments {
+	if !s.hasContent { // It is between two documents.
 		return true
 	}
 	if s.isPortioned {

@@ -124,7 +124,7 @@ func (s *splitter) next() (chunk, error) {
 			return chunk{}, messageErr
 		}
 		if len(piece) > 0 {
-			if endsDocument := s.addLine(piece); endsDocument {
+			if s.addLine(piece) { // The line ends a document.
 				return s.takeDocument(), nil
 			}
 			if err == nil {

@@ -133,7 +133,7 @@ func (s *Stream) sendItems(ctx context.Context, req request, items []lineRange) 
 
 // sendPortion sends the items of one portion of a long list. The last portion completes the document.
 func (s *Stream) sendPortion(ctx context.Context, req request, long *longList) error {
-	if isFirst := long.parsed == nil; isFirst {
+	if long.parsed == nil {
 		long.parsed, long.startLine = new(splitList), req.chunk.line
 	}
 	req.splitList = long.parsed

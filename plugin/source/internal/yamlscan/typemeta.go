@@ -93,7 +93,7 @@ func (meta *typeMeta) scanLine(line []byte) {
 	if line[0] == ' ' {
 		return
 	}
-	if isBlankOrComment := indentation(line) < 0; !isBlankOrComment {
+	if indentation(line) >= 0 { // The line is neither blank nor a comment.
 		meta.scanKey(line)
 	}
 }

@@ -122,7 +122,7 @@ func noCompleteReconcileSince(in *Input) time.Time {
 
 	// A complete reconcile would also have created the token Secret of an update.
 	payload := in.Tree.Pool.Condition("ValidGeneratedPayload")
-	if lacksToken := payload.Reason == "NotFound"; lacksToken && !updatingSince.IsZero() {
+	if payload.Reason == "NotFound" && !updatingSince.IsZero() { // The token is missing.
 		updatingWithoutTokenSince := tree.Latest(updatingSince, payload.Changed)
 		since = tree.Earliest(since, updatingWithoutTokenSince)
 	}

@@ -24,7 +24,7 @@ func poolCauses(in *Input, unmet Unmet) []chain.Link {
 	c := unmet.Condition
 	if unmet.Step == BootstrapData || unmet.Step == CreateInstance {
 		// These steps are a provider's work, so only its objects can explain them.
-		if isProviderObject := unmet.Object == in.Tree.Infrastructure; isProviderObject {
+		if unmet.Object == in.Tree.Infrastructure { // It is the provider's object.
 			return in.ChainReader().CauseChainOf(unmet.Object, unmet.Since)
 		}
 		return in.ChainReader().CauseChainOrNoReason(responsibleObject(unmet.Object, unmet.Step), c, unmet.Since)

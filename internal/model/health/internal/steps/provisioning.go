@@ -56,7 +56,7 @@ func machineStep(in *Input, m *tree.Object, prerequisite observation) (observati
 	}
 
 	unmet := Unmet{Step: step, Object: m, Condition: m.MostSpecific(c), ReportAs: Blocking}
-	if hasNoCondition := c.Type == ""; hasNoCondition {
+	if c.Type == "" { // It has no such condition.
 		unmet.ReportAs = Stalled
 		unmet.Condition = tree.Condition{
 			Reason:  NoProgress,

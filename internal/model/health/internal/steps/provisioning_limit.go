@@ -68,7 +68,7 @@ func provisioningTimes(in *Input, unmet Unmet) stepTimes {
 	}
 
 	times.observe(m, sameType)
-	if isProvidersWork := unmet.Step != JoinNode; isProvidersWork {
+	if unmet.Step != JoinNode { // This step is the provider's work.
 		times.observeSubtree(providerObject)
 	}
 	return times

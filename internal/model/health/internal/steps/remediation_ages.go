@@ -121,7 +121,7 @@ func showsMissingNode(in *Input, o *tree.Object, c tree.Condition) bool {
 	case conditions.Summary, conditions.LifecycleStep: // such as Available, or InfrastructureReady
 		return true
 	case conditions.MachineSummary: // such as MachinesReady or AllNodesHealthy
-		if ofNodePool := in.Tree.IsNodePool() && o == in.Tree.Pool; ofNodePool {
+		if in.Tree.IsNodePool() && o == in.Tree.Pool {
 			return in.Tree.HasAvailableMachines() // otherwise it may only have been scaled to zero
 		}
 		return true

@@ -160,7 +160,7 @@ func loopInEvents(in *Input, booting *tree.Object) (loopEvidence, bool) {
 		return loopEvidence{}, false
 	}
 	since := unhealthyEvents[0].LastSeen
-	if isTooRecent := !in.isOverdue(since, limits.Blocked); isTooRecent {
+	if !in.isOverdue(since, limits.Blocked) {
 		return loopEvidence{}, false
 	}
 	message := fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",

@@ -48,7 +48,7 @@ func providerUpdate(in *Input) (status chain.Link, updating bool) {
 		return state, true
 	}
 	ready := providerReadiness(in, providerObject)
-	if exists := ready.Type != ""; exists {
+	if ready.Type != "" { // The condition exists.
 		return chain.ConditionLink(providerObject.Object, ready), showsRoutineUpdate(ready)
 	}
 
@@ -65,7 +65,7 @@ func showsRoutineUpdate(ready tree.Condition) bool {
 // a condition is always abnormal in a pool that is scaled to zero, so it is ignored there.
 func providerReadiness(in *Input, o *tree.Object) tree.Condition {
 	ready := o.Condition("Ready")
-	if exists := ready.Type != ""; exists || in.Tree.WantsNoMachines {
+	if ready.Type != "" || in.Tree.WantsNoMachines {
 		return ready
 	}
 

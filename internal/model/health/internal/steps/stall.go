@@ -29,7 +29,7 @@ func stalledWork(in *Input, earlier UnmetList) []observation {
 	if earlier.anyExplainsPoolStatus() {
 		return nil // an earlier step has its own limit
 	}
-	if wasOnceAvailable := !in.Tree.NeverAvailable(); wasOnceAvailable {
+	if !in.Tree.NeverAvailable() { // It was once available.
 		since = tree.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
 	}
 

@@ -121,7 +121,7 @@ func apiServerNeverAnswered(t *tree.Tree, unmet steps.Unmet) bool {
 
 // lacksNodesByPoolStatus reports whether the pool's status shows unready machines, and nothing shows why.
 func lacksNodesByPoolStatus(t *tree.Tree, unmet steps.Unmet) bool {
-	if hasBetterEvidence := len(t.Machines) > 0 || len(unmet.Causes) > 0; hasBetterEvidence {
+	if len(t.Machines) > 0 || len(unmet.Causes) > 0 { // There is better evidence.
 		return false
 	}
 	if unmet.Step == steps.ReachDesiredReplicas {

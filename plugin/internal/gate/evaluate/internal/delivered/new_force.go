@@ -43,7 +43,7 @@ func deletionsByNewForce(scope *pipeline.Scope, mayBeStuck map[model.Reference]b
 	}
 
 	for _, o := range scope.Outcomes() {
-		if survivesUninstall := o.WhyUninstalledIfRefused.IsZero(); survivesUninstall {
+		if o.WhyUninstalledIfRefused.IsZero() { // It survives an uninstall.
 			continue
 		}
 		if why, mayFail := whyUninstalled[o.RenderedInHead[0].Unit]; mayFail {

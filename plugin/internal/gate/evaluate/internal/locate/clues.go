@@ -35,7 +35,7 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 
 	pathInRepository := l.mgmt.Change.WithoutRevision
 	for _, o := range outcomes {
-		if isCreated := len(o.RenderedInBase) == 0; isCreated {
+		if len(o.RenderedInBase) == 0 { // The change creates it.
 			continue
 		}
 		old := o.RenderedInBase[0]

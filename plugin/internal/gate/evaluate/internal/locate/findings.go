@@ -29,7 +29,7 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 	to := strings.TrimSpace(valuesAt(o.Desired, f.Field))
 	fieldChanges := len(o.Old) > 0 && from != to
 	editIsInAnotherFile := fieldChanges && !l.inDiff(f.Position)
-	if hasLine := f.Line > 0; hasLine && !editIsInAnotherFile {
+	if f.Line > 0 && !editIsInAnotherFile {
 		return f.Position
 	}
 

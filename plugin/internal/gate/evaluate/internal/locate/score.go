@@ -44,7 +44,7 @@ func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 		// so the line with that value is its source too.
 		closest := 0
 		for _, other := range otherCauses {
-			if isInsideTemplate := other.Inside; isInsideTemplate {
+			if other.Inside { // It is inside a template.
 				closest = max(closest, e.closeness(other))
 			}
 		}

@@ -53,7 +53,7 @@ func RefuserOf(rule string) model.Refuser { return rulesByID()[rule].RefusedBy }
 // domain that is listed twice.
 func BeforeDowngrade(f model.Finding) model.Finding {
 	rule := rulesByID()[f.Rule]
-	if isNeverLowered := rule.RefusedBy == model.RefusedByAdmission && rule.IfStanding == model.StaysError; !isNeverLowered {
+	if rule.RefusedBy != model.RefusedByAdmission || rule.IfStanding != model.StaysError { // Only the other rules can be lowered.
 		f.Severity = model.Error
 	}
 	return f
@@ -103,7 +103,7 @@ func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Ob
 			continue
 		}
 		// A Cluster outside the input is affected if its ClusterClass changes. Those are checked on request.
-		if isInInput := c.Reported(); isInInput || mgmt.IncludeAffected {
+		if c.Reported() || mgmt.IncludeAffected {
 			changes = append(changes, c)
 		}
 	}

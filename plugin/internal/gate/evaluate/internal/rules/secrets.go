@@ -67,7 +67,7 @@ var secretGeneratorKind = regexp.MustCompile(`kind["']?:\s*["']?(\w+Secret|Secre
 
 // mayBeRegenerated reports whether a changed file may replace a deleted Secret with an object that generates it.
 func mayBeRegenerated(o *apply.Outcome, files map[string]pipeline.ChangedFile) bool {
-	if isKept := len(o.Desired) > 0; isKept {
+	if len(o.Desired) > 0 { // The change keeps it.
 		return false
 	}
 

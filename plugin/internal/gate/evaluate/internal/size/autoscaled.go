@@ -25,7 +25,7 @@ const removeReplicasAdvice = "remove replicas from the pool's manifest or chart,
 func (s *Reader) withAutoscalerRisks(r *rollout.Rollout, before, after size, stated reduction) reduction {
 	var risks []reduction
 	outcome := s.mgmt.OutcomeOfPool(r)
-	if hasOnlyDrifted := before.scaling.Autoscaled() && outcome != nil && outcome.IsInIdleRelease(); hasOnlyDrifted {
+	if before.scaling.Autoscaled() && outcome != nil && outcome.IsInIdleRelease() { // The pool has only drifted.
 		stated = reduction{}
 	} else {
 		risks = append(risks, changedReplicas(before, after))
@@ -102,7 +102,7 @@ func maximumBelowRealSize(before, after size) reduction {
 func (s *Reader) ResetWarnings() []model.Finding {
 	var warnings []model.Finding
 	for _, outcome := range s.mgmt.Scope.Outcomes() {
-		if staysInPlace := outcome.Action == apply.Unchanged || outcome.Action == apply.Update; !staysInPlace {
+		if outcome.Action != apply.Unchanged && outcome.Action != apply.Update { // The object does not stay in place.
 			continue
 		}
 		cause := outcome.WhatResetsReplicas()
