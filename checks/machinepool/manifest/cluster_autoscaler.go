@@ -37,11 +37,4 @@ func checkClusterAutoscaler(p *pool, out *model.Sink) {
 
 const clusterAutoscalerExample = autoscaledExample + `spec:
   clusterName: prod
-  template:
-    spec:
-      clusterName: prod
-      infrastructureRef:
-        apiGroup: infrastructure.cluster.x-k8s.io
-        kind: TerraformMachinePool
-        name: workers
-` + bootstrapExample
+` + templateExample

@@ -19,9 +19,9 @@ metadata:
 `
 	// These end a pool's spec, its template or the template's spec with what admission requires.
 	templateExample  = "  template:\n" + machineExample
-	machineExample   = "    spec:\n      clusterName: prod\n" + bootstrapExample
-	bootstrapExample = "      bootstrap:\n        dataSecretName: workers-bootstrap\n" + referenceExample
-	referenceExample = "      infrastructureRef:\n        apiGroup: infrastructure.cluster.x-k8s.io\n        kind: DockerMachinePool\n        name: workers\n"
+	machineExample   = "    spec:\n      clusterName: prod\n" + bootstrapExample + referenceExample
+	bootstrapExample = "      bootstrap:\n        dataSecretName: workers-bootstrap\n"
+	referenceExample = "      infrastructureRef:\n        apiGroup: infrastructure.cluster.x-k8s.io\n        kind: TerraformMachinePool\n        name: workers\n"
 
 	groupExample = `apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: TerraformMachinePool

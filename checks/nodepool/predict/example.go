@@ -15,7 +15,7 @@ metadata:
 spec:
   clusterName: demo
   platform:
-    type: None
+    type: Agent
   release:
     image: quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64
   management:

@@ -9,4 +9,4 @@ spec:
   management:
     upgradeType: Replace
   platform:
-    type: None
+    type: Agent
