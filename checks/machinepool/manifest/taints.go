@@ -31,10 +31,7 @@ func checkTaints(p *pool, out *model.Sink) {
 
 const taintsExample = poolExample + `spec:
   clusterName: prod
-  template:
-    spec:
-      clusterName: prod
-` + bootstrapExample + taintsField
+` + templateExample + taintsField
 
 const taintsField = `      taints:
       - key: dedicated

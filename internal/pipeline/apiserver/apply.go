@@ -27,7 +27,7 @@ type Change struct {
 	IsRenamed func(*model.Object) bool
 	// UsesServerSideApply reports whether an object is sent with server-side apply. It may be nil.
 	UsesServerSideApply func(*model.Object) bool
-	// MayHaveHiddenFields reports whether a chart renders an object from inputs that cannot be read. It may be nil.
+	// MayHaveHiddenFields reports whether unreadable Helm values or a ytt overlay may add to an object. It may be nil.
 	MayHaveHiddenFields func(*model.Object) bool
 }
 

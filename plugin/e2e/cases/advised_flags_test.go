@@ -6,6 +6,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"sync/atomic"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -26,7 +27,7 @@ var flagRemedies = []struct {
 	},
 	{
 		regexp.MustCompile(startOfAdvice + `(if [^,"\n]+, leave it out with --ignore ([^\s,;"]*[^\s,;".]))`),
-		func(_, file string) []string { return []string{"--ignore", file} },
+		func(_, file string) []string { return []string{"--ignore", strings.Trim(file, "'")} },
 	},
 	{
 		regexp.MustCompile(startOfAdvice + `(run with -f (\S+) if that folder is the root)`),

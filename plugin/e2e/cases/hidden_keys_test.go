@@ -73,6 +73,6 @@ func TestInitShowsOneEntryOfReleases(t *testing.T) {
 
 	a, err := pool.run(request{dir, []string{"init"}, nil})
 	require.NoError(t, err)
-	assert.Contains(t, string(a.Stdout), "1. (may unblock 2 commits) Some charts render their pools only with values", "%s", a.Stderr)
+	assert.Contains(t, string(a.Stdout), "1. (may unblock 2 commits) No Kustomization, HelmRelease or Application reads", "%s", a.Stderr)
 	assert.Equal(t, 1, strings.Count(string(a.Stdout), "releases: ["))
 }

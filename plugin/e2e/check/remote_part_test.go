@@ -482,10 +482,10 @@ func TestTheAdviceNamesAStepThatHelps(t *testing.T) {
 			base:   edits{"common/crd.yaml": poolCRD, "common/kustomization.yaml": listing("values.yaml", "crd.yaml")},
 			change: edits{"common/crd.yaml": "", "common/kustomization.yaml": listing("values.yaml", remoteInstall)},
 			code:   program.ExitFindings,
-			want:   "download the remote part of Kustomization flux-system/common with --fetch",
+			want:   "Download the remote part of Kustomization flux-system/common with --fetch",
 		},
 		{name: "a template with a placeholder", change: edits{"templates/pool.yaml": template}, code: program.ExitFindings, want: "--ignore templates/pool.yaml"},
-		{name: "templates that do not build", change: brokenTemplates, code: program.ExitFailed, want: "--ignore templates"},
+		{name: "templates that do not build", change: brokenTemplates, code: program.ExitFailed, want: "kustomize cannot render it"},
 		{
 			name: "such templates lose the Kustomization above them",
 			base: edits{

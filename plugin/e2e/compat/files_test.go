@@ -19,8 +19,13 @@ func TestStoredFiles(t *testing.T) {
 			expect(t, 0, "check -f twice.yaml --base none --baseline baseline.yaml")
 			expect(t, 0, "render-version check -c renderpin.yaml")
 			assert.Contains(t, expect(t, 1, "report merge report.json"), "/defined-twice")
+			expect(t, 0, "check --base none -f snapshot-shop.yaml")
+			if release == "12d69e9" { // That format has no templates.
+				expect(t, 0, "check --base none -f snapshot-class.yaml")
+			} else { // The API server refuses to create a template with an empty section, which the snapshot has kept.
+				assert.Contains(t, expect(t, 1, "check --base none -f snapshot-class.yaml"), "clusterConfiguration.apiServer: must not be empty")
+			}
 			for _, name := range []string{"class.yaml", "shop.yaml"} {
-				expect(t, 0, "check --base none -f snapshot-"+name)
 				out := expect(t, 0, "check -o json --base "+name+" -f snapshot-"+name)
 				assert.NotContains(t, out, `"rolls": "yes"`)
 				assert.Equal(t, release == "12d69e9", strings.Contains(out, "snapshot-fields"))

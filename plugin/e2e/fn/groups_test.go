@@ -27,7 +27,7 @@ func moduleConfigMap(t *testing.T, files map[string]string) string {
 
 func TestFnGroups(t *testing.T) {
 	const pool = "{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: workers, namespace: a}, " +
-		"spec: {clusterName: demo, replicas: 2, platform: {type: KubeVirt}, release: {image: 'example.com/ocp-release:4.18.5-x86_64'}}}"
+		"spec: {clusterName: demo, replicas: 2, management: {upgradeType: Replace}, platform: {type: KubeVirt}, release: {image: 'example.com/ocp-release:4.18.5-x86_64'}}}"
 	const other = "{apiVersion: v1, kind: ConfigMap, metadata: {name: other, namespace: a}}"
 	versioned := func(metadata, value string) string {
 		return "{apiVersion: v1, kind: ConfigMap, metadata: {name: node, " + metadata + "annotations: {rollout-pin.dev/render-version: '3'}}, data: {a: " + value + "}}"

@@ -30,7 +30,7 @@ spec:
         kind: DockerMachineTemplate
         name: %s
   kubeadmConfigSpec: %s
-`, cmp.Or(p.Replicas, 3), cmp.Or(p.Version, "v1.32.1"), cmp.Or(p.Infra, "prod-1"), cmp.Or(p.Config, "{}")))
+`, cmp.Or(p.Replicas, 3), cmp.Or(p.Version, "v1.32.1"), cmp.Or(p.Infra, "prod-1"), cmp.Or(p.Config, "{format: cloud-config}")))
 }
 
 // Workers is a MachineDeployment of an example.
@@ -146,7 +146,7 @@ var Classes = model.ExampleObject(wellknown.ClusterAPIV1Beta2, "ClusterClass", "
         path: /spec/template/spec/customImage
         valueFrom:
           template: '{{ .registry }}/node:1'
-`) + MinimalTemplate("infrastructure", "DockerClusterTemplate", " {}") + MinimalTemplate("controlplane", "KubeadmControlPlaneTemplate", "\n      kubeadmConfigSpec: {}") +
+`) + MinimalTemplate("infrastructure", "DockerClusterTemplate", " {}") + MinimalTemplate("controlplane", "KubeadmControlPlaneTemplate", "\n      kubeadmConfigSpec: {format: cloud-config}") +
 	MinimalTemplate("infrastructure", "DockerMachineTemplate", " {}") + MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " {}")
 
 // TemplateRef refers to one of the templates in Classes, which are all named "general".

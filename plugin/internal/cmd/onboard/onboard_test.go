@@ -130,7 +130,8 @@ func TestEachGroupOfCommitsHasItsRemedy(t *testing.T) {
 			{ID: "a1", Result: Rolls, Next: "approve it"},
 			{ID: "b2", Result: NotKnown, Next: "render it"},
 			{ID: "c3", Result: Rolls, Next: "approve it"},
-			{ID: "d4", Result: NotKnown, Next: "approve it"},
+			{ID: "d4", Result: NotKnown, Next: "review it"},
+			{ID: "e5", Result: Invalid, Next: "approve it"},
 		},
 	}
 	var out strings.Builder
@@ -138,7 +139,8 @@ func TestEachGroupOfCommitsHasItsRemedy(t *testing.T) {
 
 	assert.Regexp(t, `a1 .*\n  c3 .*\n  Next, for these 2 commits: approve it`, out.String())
 	assert.Regexp(t, `b2 .*\n    Next: render it`, out.String())
-	assert.Regexp(t, `d4 .*\n    Next: approve it`, out.String())
+	assert.Regexp(t, `d4 .*\n    Next: review it`, out.String())
+	assert.Equal(t, 1, strings.Count(out.String(), "approve it"), "a remedy is said once")
 }
 
 func TestNoCommitCanRepairItsBase(t *testing.T) {

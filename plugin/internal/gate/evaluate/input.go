@@ -109,7 +109,7 @@ func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 		},
 		MayHaveHiddenFields: func(o *model.Object) bool {
 			outcome := mgmt.Scope.Outcome(o.Reference())
-			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields)
+			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields) || rules.MayBeOverlaid(mgmt, o.Reference())
 		},
 	}
 }

@@ -123,7 +123,7 @@ func TestObjectDispositions(t *testing.T) {
 		"new template":        {"", template + one, objectChange{}, NoEffect, "new"},
 		"template deleted":    {template + one, "", objectChange{}, NoEffect, "template"},
 		"bootstrap config":    {config + one, config + two, objectChange{}, NoEffect, "booted"},
-		"read, then deleted":  {config + one, "", objectChange{coverage: verdictInput, referrers: currentReferrers}, Unaccounted, "refers to it"},
+		"read, then deleted":  {config + one, "", objectChange{coverage: verdictInput, referrers: currentReferrers}, Unaccounted, "still used by"},
 		"deleted with users":  {asg + one, "", objectChange{referrers: formerReferrers}, Evaluated, "deleted"},
 		"instances deleted":   {asg + one, "", objectChange{}, Unaccounted, "deletes the object"},
 		"instances resized":   {asg + "spec: {maxSize: 1}", asg + "spec: {maxSize: 2}", objectChange{}, NoEffect, "none of"},

@@ -12,7 +12,7 @@ func TestTheUsersOfAChangedObject(t *testing.T) {
 		"unselected ones exclude it": {change: larger(machinePool + instances), option: leavingOut("spot"), says: "excluded: AWSMachinePool fleet/instances: your filters do not select the pools that reference it"},
 		"it is unselected itself":    {change: larger(instances), option: leavingOut("instances"), says: "excluded: AWSMachinePool fleet/instances: your filters do not select it"},
 		"a template of a class needs them": {
-			change:  replacing(synced(clusterClass+object(infrastructure, "DockerClusterTemplate", "network-1", "spec: {template: {spec: {loadBalancer: {imageTag: one}}}}"), ""), "imageTag: one", "imageTag: two"),
+			change:  replacing(synced(clusterClass+object(infrastructure, "DockerClusterTemplate", "network-1", "spec: {template: {metadata: {labels: {tier: one}}, spec: {}}}"), ""), "tier: one", "tier: two"),
 			blocked: "DockerClusterTemplate fleet/network-1",
 		},
 		"a Cluster in another namespace is pointed out": {

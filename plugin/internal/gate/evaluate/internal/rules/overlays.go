@@ -67,6 +67,11 @@ func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 	})
 }
 
+// MayBeOverlaid reports whether a ytt overlay may add fields to an object.
+func MayBeOverlaid(mgmt management.Cluster, ref model.Reference) bool {
+	return len(mgmt.Change.OverlaidFields(ref.Kind)) > 0 && !isDeliveredWithoutYtt(mgmt, ref)
+}
+
 // nearestPresentPath returns the path or its deepest parent in o. A finding about a missing field names that.
 func nearestPresentPath(o *model.Object, path string) string {
 	for !o.Follow(path).Present() && strings.Contains(path, ".") {
