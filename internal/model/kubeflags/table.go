@@ -18,7 +18,7 @@ import (
 // Oldest and Newest are the minors of Kubernetes v1 that the tables cover.
 const (
 	Oldest = 26
-	Newest = 37
+	Newest = 38
 )
 
 // Covers reports whether the tables apply to a version. That includes versions below Oldest, for which
