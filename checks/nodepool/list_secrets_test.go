@@ -14,7 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestIntegrationListSecretsPrintsOnlyMetadata(t *testing.T) {
@@ -38,7 +37,7 @@ kind: Secret
 data: {key: hunter2}
 metadata: {name: "1", namespace: hosted, creationTimestamp: "2026-09-20T08:00:00Z"}
 `)
-	p := &nodepool.Pool{Object: new(model.Object), ControlPlaneNamespace: "hosted"}
+	p := &nodepool.Pool{ControlPlaneNamespace: "hosted"}
 
 	// A terminal wraps the command at any space, and the reader copies it so.
 	prefix, template, _ := strings.Cut(p.ListSecrets(), "'--- ")

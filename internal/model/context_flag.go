@@ -12,7 +12,7 @@ func MarkContextAsNamed(objects []*Object) {
 // ContextFlag ends a suggested command that must reach the cluster from which an object was read, such as
 // " --context mgmt". It is "" for a file, and for the kubeconfig's current context.
 func ContextFlag(o *Object) string {
-	if !o.Origin.contextIsNamed {
+	if o == nil || !o.Origin.contextIsNamed {
 		return ""
 	}
 	return shell.Suffix([]string{"--context", o.Origin.Context})
