@@ -35,7 +35,7 @@ func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
 
 // classWithFlag gives the API server --cloud-provider while a condition holds.
 func classWithFlag(condition string) string {
-	return textedit.First(sample.Classes, "  patches:\n", `  patches:
+	return textedit.First(textedit.First(sample.Classes, "{format: cloud-config}", "{}"), "  patches:\n", `  patches:
   - name: cloud provider
     enabledIf: '{{ `+condition+` }}'
     definitions:

@@ -25,7 +25,7 @@ func TestControlPlanesOfAClass(t *testing.T) {
 		{"K0s", "v1beta1", "novel: a", "novel: a", "novel: b", "unknown "},
 		{"Kamaji", "v1alpha1", "dataStoreName: a", "v1.32.1", "v1.32.2", "no "},
 	} {
-		base := strings.NewReplacer("KubeadmControlPlane", v.kind+"ControlPlane", "kubeadmConfigSpec: {}", v.spec,
+		base := strings.NewReplacer("KubeadmControlPlane", v.kind+"ControlPlane", "kubeadmConfigSpec: {format: cloud-config}", v.spec,
 			"controlplane.cluster.x-k8s.io/v1beta2", "controlplane.cluster.x-k8s.io/"+v.api).Replace(sample.Cluster{Version: "v1.32.1+rke2r1"}.YAML() + "---\n" + sample.Classes)
 		list, result := evaluate(t, documents(strings.ReplaceAll(base, v.from, v.to)), documents(base))
 		require.Len(t, list, 3)
@@ -39,7 +39,7 @@ func TestControlPlanesOfAClass(t *testing.T) {
 
 func TestManagedPoolsOfAClass(t *testing.T) {
 	base := strings.Join(topologyOn("AWSManagedMachinePool", "{amiType: a, awsLaunchTemplate: {name: a}}"), "---\n")
-	base = strings.NewReplacer("KubeadmControlPlane", "AWSManagedControlPlane", "kubeadmConfigSpec: {}", "additionalTags: {team: a}").Replace(base)
+	base = strings.NewReplacer("KubeadmControlPlane", "AWSManagedControlPlane", "kubeadmConfigSpec: {format: cloud-config}", "additionalTags: {team: a}").Replace(base)
 	for _, e := range []edited{{"team: a", "team: b", Yes}, {"amiType: a", "amiType: b", Refused}, {"v1.32.1", "v1.32.2", No}, {"v1.32.1", "v1.33.0", Yes}} {
 		t.Run(e.to, func(t *testing.T) { e.try(t, documents(base)) })
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 func TestTemplateOfTheControlPlaneCannotChange(t *testing.T) {
-	edited := strings.Replace(sample.Classes, "kubeadmConfigSpec: {}", "kubeadmConfigSpec: {preKubeadmCommands: [login hunter2]}", 1)
+	edited := strings.Replace(sample.Classes, "kubeadmConfigSpec: {format: cloud-config}", "kubeadmConfigSpec: {format: cloud-config, preKubeadmCommands: [login hunter2]}", 1)
 	edited = strings.Replace(edited, "node:1", "node:2", 1)
 	list, said := messages(t, strings.Split(edited, "---\n"), append(strings.Split(sample.Classes, "---\n"), sample.Cluster{}.YAML()))
 	require.Len(t, list, 3)

@@ -268,7 +268,7 @@ func TestEmptyEntry(t *testing.T) {
 
 // The configuration of a control plane cannot be taken away as a whole.
 func TestConfigurationTakenAway(t *testing.T) {
-	const written = "      kubeadmConfigSpec: {}"
+	const written = "      kubeadmConfigSpec: {format: cloud-config}"
 	full := textedit.First(sample.Classes, written, "      kubeadmConfigSpec: {preKubeadmCommands: [a]}")
 	// The content of a template cannot be edited: the class has to name another one.
 	renamed := strings.NewReplacer("kind: KubeadmControlPlaneTemplate\n      name: general", "kind: KubeadmControlPlaneTemplate\n      name: next",
