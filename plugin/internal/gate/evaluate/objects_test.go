@@ -12,8 +12,8 @@ func TestTheUsersOfAChangedObject(t *testing.T) {
 		"unselected ones exclude it": {change: larger(machinePool + instances), option: leavingOut("spot"), says: "excluded: AWSMachinePool fleet/instances: your filters do not select the pools that reference it"},
 		"it is unselected itself":    {change: larger(instances), option: leavingOut("instances"), says: "excluded: AWSMachinePool fleet/instances: your filters do not select it"},
 		"a template of a class needs them": {
-			change:  replacing(synced(clusterClass+object(infrastructure, "DockerClusterTemplate", "network-1", "spec: {template: {metadata: {labels: {tier: one}}, spec: {}}}"), ""), "tier: one", "tier: two"),
-			blocked: "DockerClusterTemplate fleet/network-1",
+			change:  replacing(synced(with(clusterClass, "DockerCluster", "RackCluster")+object(infrastructure, "RackClusterTemplate", "network-1", "spec: {template: {spec: {tier: one}}}"), ""), "tier: one", "tier: two"),
+			blocked: "RackClusterTemplate fleet/network-1",
 		},
 		"a Cluster in another namespace is pointed out": {
 			change:  replacing(synced(clusterClass+with(topologyCluster, "vendor", "standard", "namespace: fleet", "namespace: team"), ""), "plane-1", "plane-2"),
