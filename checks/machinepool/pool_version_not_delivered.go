@@ -134,7 +134,7 @@ func (in *Input) argumentsWithVersion() []argumentRef {
 	var out []argumentRef
 	for _, n := range in.managedResources() {
 		// Skip scalers, which depend on the version only through the name of their group.
-		if isKnownType(n) && typeFacts(n).Target != "" || !isKnownType(n) { // A known type with a target is a scaler.
+		if !isKnownType(n) || typeFacts(n).Target != "" { // A known type with a target is a scaler.
 			continue
 		}
 		if isUtilityType(n.Resource().Type) {

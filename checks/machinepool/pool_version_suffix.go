@@ -85,7 +85,7 @@ func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 			}
 		}
 		// A resource that does not read the version is the very object of the scenario without a suffix.
-		if slices.Contains(scenarios.typicalPool.Resources(), r) { // It ignores the version.
+		if slices.Contains(scenarios.typicalPool.Resources(), r) {
 			continue
 		}
 

@@ -71,7 +71,7 @@ func (p *Pool) acceptsReleaseAt(release, controlPlane version.Version) bool {
 // The status shows a new release only some time after the spec, and never if the operator refuses it.
 func (p *Pool) clusterTargetVersion() version.Version {
 	inSpec := TagVersion(p.HostedCluster.Find("spec", "release", "image").Text())
-	if isRefused := conditions.Of(p.HostedCluster).Get(validRelease).False(); inSpec != "" && !isRefused {
+	if inSpec != "" && !conditions.Of(p.HostedCluster).Get(validRelease).False() {
 		return Version(inSpec)
 	}
 	return Version(p.HostedCluster.Find("status", "version", "desired", "version").Text())

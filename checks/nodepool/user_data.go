@@ -50,7 +50,7 @@ func userDataNotes(p *Pool) []string {
 		if u.TargetHash != "" && u.TargetHash != u.Secret.Hash {
 			out = append(out, u.Secret.Name+" asks the ignition server for payload "+u.TargetHash+", not for the one in its name")
 		}
-		if !u.Pool { // It does not name this pool.
+		if !u.Pool {
 			out = append(out, u.Secret.Name+" does not name "+p.ID()+" as its pool")
 		}
 	}

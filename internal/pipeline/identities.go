@@ -51,7 +51,7 @@ func (c *Change) reportedOutcomes() map[*apply.Outcome]bool {
 	reported := map[*apply.Outcome]bool{}
 	for _, managementCluster := range c.Scopes {
 		for _, o := range managementCluster.orderedOutcomes {
-			if managementCluster.unreported[o.Reference] { // It is only context.
+			if managementCluster.unreported[o.Reference] {
 				continue
 			}
 			reported[o] = true

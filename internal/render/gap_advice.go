@@ -2,8 +2,6 @@ package render
 
 import (
 	"cmp"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Advice says what the user can do about a gap.
@@ -53,7 +51,6 @@ func (a *Advice) withdrawUnrelated(note string) {
 
 // The remedies that several gaps share.
 const (
-	RenderIt = model.RenderAdvice
 	// MergeItFirst is for a part that only the base cannot render, as when the change adds a missing HelmRepository.
 	MergeItFirst = "approve and merge what the base lacks first, in a separate change without other edits, so that later changes can be compared"
 	// CloneHistory is for a repair whose base does not build, in a clone that lacks the last commit that did.

@@ -19,7 +19,7 @@ func NewGap(reason, remedy string) Gap {
 
 // UnsupportedGap describes the output of a tool that is not run here, such as Jsonnet or helmfile.
 func UnsupportedGap(reason string) Gap {
-	return Gap{Reason: reason, Advice: Advice{Remedy: RenderIt, MayBeUnrelated: true}}
+	return Gap{Reason: reason, Advice: Advice{Remedy: model.RenderAdvice, MayBeUnrelated: true}}
 }
 
 // ReviewGap describes an input whose effect the rendered output does not show, such as an encrypted
@@ -108,7 +108,7 @@ func UnavailableGap(err error) Gap {
 func Malformed(o *model.Object) (Gap, bool) {
 	switch {
 	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
-		gap := NewGap("the file is a template that is not rendered", RenderIt+", or leave the file out with --ignore if it affects no machines")
+		gap := NewGap("the file is a template that is not rendered", model.RenderAdvice+", or leave the file out with --ignore if it affects no machines")
 		gap.Position = o.At(o.Value)
 		return gap, true
 	case o.Name == "" && !o.Find("metadata", "generateName").Exists():

@@ -46,7 +46,7 @@ func TestAdviceForWhatIsUnavailable(t *testing.T) {
 		"so does the server":      {remote(fetch.ErrNotInCopy), "it is remote: " + fetch.ErrNotInCopy.Error(), "check the URL"},
 		"the host is not allowed": {remote(fetch.ErrHostNotAllowed), "it is remote: " + fetch.ErrHostNotAllowed.Error(), "--fetch-allow"},
 		"the download fails":      {remote(errors.New("404")), "it is remote: 404", "check the URL"},
-		"no download would help":  {errors.New("not supported"), "not supported", render.RenderIt},
+		"no download would help":  {errors.New("not supported"), "not supported", model.RenderAdvice},
 	} {
 		t.Run(name, func(t *testing.T) {
 			gap := render.UnavailableGap(tc.err)

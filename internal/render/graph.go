@@ -134,7 +134,7 @@ func (g *Graph) Complete(units []*Unit) error {
 // rendersEagerly reports whether a unit is rendered while the graph is expanded: it is free to render,
 // or may define other units. A unit that downloads waits until it is needed.
 func (n *node) rendersEagerly() bool {
-	if n.Immediate { // It is cheap.
+	if n.Immediate {
 		return true
 	}
 	needsDownload, mayDefineUnits := n.Remote, n.Content.Has(manifest.Definitions)

@@ -49,7 +49,7 @@ func (g *Graph) isUndelivered(n *node) bool {
 		return false
 	}
 	isBesideKustomization := n.candidate.Unlisted
-	if !isBesideKustomization && !g.isInFolderOfController(file) { // It is in the folder of no unit.
+	if !isBesideKustomization && !g.isInFolderOfController(file) { // No unit's folder contains the file.
 		return false
 	}
 	isGivenByUser := file == "" || slices.Contains(g.Paths, file) || g.userNamedKustomization()

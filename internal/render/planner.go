@@ -65,7 +65,7 @@ func (r *Recipe) recordUnknownFields() {
 		return
 	}
 	r.RecordInput(fingerprint)
-	if r.Unwrapped { // It only embeds objects.
+	if r.Unwrapped {
 		return // as in a ManifestWork: the embedded objects inherit the unknown fields, and show the edit
 	}
 	field, remedy := def.Opaque[0], model.ReviewAdvice

@@ -167,7 +167,7 @@ func (g *Graph) chooseRootIn(t *revision.Tree, folder string) string {
 		paths := lists.Filter(evidence.paths, func(name string) bool { return g.hasPath(root, name) })
 		inEither := len(lists.Distinct(slices.Concat(paths, pathsOfBest)))
 		findsMore, findsAll := inEither > len(pathsOfBest), inEither == len(paths)
-		if isOuter := revision.Within(best, root); findsMore && (findsAll || isOuter) {
+		if findsMore && (findsAll || revision.Within(best, root)) {
 			best, pathsOfBest = root, paths
 		}
 	}

@@ -107,7 +107,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	}
 	// A folder that the change adds is not an error in the base: it had no objects yet.
 	isBase := g.Prefix != "" && s.IsRenderedRevision() // positions in the base start with its ref, such as "main:"
-	if !isBase || !g.otherRevisionHas(dir) {           // The change does not add the folder.
+	if !isBase || !g.otherRevisionHas(dir) {
 		r.addMissingFolderToApproval(dir)
 		r.AddGap(r.missingFolderGap(s, name, dir))
 	}

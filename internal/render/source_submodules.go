@@ -42,7 +42,7 @@ func (s *Source) noteSubmodulesIn(dir string) {
 		return
 	}
 	for _, name := range s.Tree.Submodules() {
-		if isIgnored := s.Tree.ID(name) == ""; revision.Within(name, dir) && !isIgnored {
+		if revision.Within(name, dir) && s.Tree.ID(name) != "" { // An ignored submodule has no ID.
 			s.submodules.inFolder = append(s.submodules.inFolder, name)
 		}
 	}

@@ -70,7 +70,7 @@ func (n *Node) whyArgumentIsStale(input inputSet) (why string, at hcl.Range) {
 	arguments := n.writtenArguments().fields
 	for _, name := range sortedKeys(arguments) {
 		mayReadInput := arguments[name].totalTaint().certainty(input) != No
-		if n.Argument(name).certainty(input) != No || !mayReadInput {
+		if n.Argument(name).certainty(input) != No || !mayReadInput { // The input is applied, or the argument does not read it.
 			continue
 		}
 		if version := n.writeOnlyVersionArgument(name); version != "" && !n.Ignores(name) {

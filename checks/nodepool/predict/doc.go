@@ -116,7 +116,7 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
-		if p.after != p.before { // Only those are for the user to correct.
+		if p.after != p.before { // The pool is in the manifests, so the user can correct it.
 			result.Findings = append(result.Findings, ambiguousScalarFindings(p.after)...)
 		}
 	}

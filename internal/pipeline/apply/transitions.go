@@ -63,7 +63,7 @@ func sourceAdvice(u *target.Unit) string {
 	lacksURL := func(r render.Revision) bool { return r.URL == "" }
 	if slices.Equal(refsOf(u), refsOf(u.OtherSide)) { // only a URL changes
 		if slices.ContainsFunc(slices.Concat(u.Revisions, u.OtherSide.Revisions), lacksURL) {
-			return render.RenderIt // Both --source and --fetch need a URL.
+			return model.RenderAdvice // Both --source and --fetch need a URL.
 		}
 		return "if both URLs are this repository, as after a move, give --source URL=. for each; otherwise run with --fetch"
 	}

@@ -34,7 +34,7 @@ func objectsOfAddOn(text addOnText, rendered []*model.Object, hidden standIns, p
 		if manifest.IsNamespace(o.GroupKind()) {
 			link.Kind = manifest.Namespace.Kind
 		}
-		if !slices.Contains(text.objects, link) { // It is no literal of the text.
+		if !slices.Contains(text.objects, link) { // The chart's text does not spell out this object.
 			listed = append(listed, withComputedName(link))
 		}
 		if link.Kind == manifest.Namespace.Kind && hidden.hideName(link.Name) {

@@ -79,7 +79,7 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	return gap
 }
 
-const renderWithHelm = "if Helm can render the chart, " + render.RenderIt
+const renderWithHelm = "if Helm can render the chart, " + model.RenderAdvice
 
 // gapForUntraced is for a chart that fails with stand-ins, and that the evaluator could not follow. The gap
 // lacks tree.ErrLimit, since another release of the chart may hide fewer values and must still be rendered.

@@ -35,7 +35,7 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 		}
 		vendored = append(vendored, &common.File{Name: f.Name, Data: f.Data})
 		sub, name, _ := strings.Cut(rest, "/")                            // name is empty for an archive
-		if !strings.HasPrefix(sub, "_") && !strings.HasPrefix(sub, ".") { // Helm ignores the other folders.
+		if !strings.HasPrefix(sub, "_") && !strings.HasPrefix(sub, ".") { // Helm ignores subcharts whose names begin with _ or a dot.
 			subcharts[sub] = append(subcharts[sub], &archive.BufferedFile{Name: name, Data: f.Data})
 		}
 	}

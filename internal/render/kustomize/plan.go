@@ -159,7 +159,7 @@ func (p *Plan) parse(name string) *manifest.File {
 	// Kustomize accepts some text that does not parse here, such as a template expression in a key.
 	p.needsKustomize = p.needsKustomize || f.Err != nil
 	// A patch with a target may have any apiVersion and kind. A damaged resource shows in the output.
-	if isDamaged := f.Err != nil && errors.Is(f.Err, manifest.ErrDamaged); f.Unsafe || f.Relevant && !isDamaged {
+	if f.Unsafe || f.Relevant && !errors.Is(f.Err, manifest.ErrDamaged) {
 		p.Err = cmp.Or(p.Err, f.Err)
 	}
 	return f

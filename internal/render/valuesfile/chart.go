@@ -179,7 +179,8 @@ func (c *Chart) canChangePools(key string, keys Keys) bool {
 		return false
 	}
 	isUnexpectedImage := containerImage.MatchString(keys[key].parsed.Text()) && u.takesNoContainerImage()
-	if hasForeignKeys := c.countKnownKeys(keys) < len(keys); isUnexpectedImage && hasForeignKeys {
+	hasForeignKeys := c.countKnownKeys(keys) < len(keys)
+	if isUnexpectedImage && hasForeignKeys {
 		return false
 	}
 	return u.hasSameShape(keys[key])

@@ -31,7 +31,7 @@ func dumpAgeNoter(req *Request, s *model.Snapshot) func(*health.Report) {
 	})
 
 	return func(r *health.Report) {
-		if hasNowFlag := req.Dated; !req.readsFiles() || hasNowFlag {
+		if !req.readsFiles() || req.Dated { // With --now, the user has dated the dump.
 			return
 		}
 

@@ -25,7 +25,7 @@ func matchPools(q query, names []poolname.Ref, all poolSet, namedByDeployment ma
 			m.match(o, hostedClusterOf(o))
 		}
 	}
-	if q.hostedCluster == "" {
+	if q.hostedCluster == "" { // A HostedCluster selects only NodePools.
 		for _, p := range all.clusterAPIPools {
 			m.match(p.Object, p.Cluster)
 		}

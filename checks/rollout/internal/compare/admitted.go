@@ -38,7 +38,7 @@ func (change *standaloneChange) refusesOnlyTheUpdate(refusals []engine.Refusal) 
 // doubtIfImmutableFieldChanges makes a pool unknown that seems to keep its machines, although an immutable
 // field of the pool or of its infrastructure changes.
 func (m *assessment) doubtIfImmutableFieldChanges(p *pool) {
-	if p.Rolls != No && !p.UnderWay || p.old == nil {
+	if p.Rolls != No && !p.UnderWay || p.old == nil { // The change rolls the pool anyway, or creates it.
 		return
 	}
 	for _, o := range m.immutableEdits {

@@ -190,7 +190,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	}
 	if o.removeExpired {
 		store.dropExpired(o.flags.Input.Clock)
-	} else if len(run.releases.withoutDownloads) == 0 && o.flags.Base.Ref != "" {
+	} else if len(run.releases.withoutDownloads) == 0 && o.flags.Base.Ref != "" { // This run sees the same charts as CI.
 		store.dropObsolete(run.managementClusters)
 	}
 	store.leaveDeletedNamespaces(run.managementClusters)

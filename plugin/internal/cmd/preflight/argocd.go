@@ -80,7 +80,7 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	o.revision = strings.Join(running.Revisions, ", ")
 	plan := func(options pipeline.Options, _ func(string)) (*hooks.Plan, error) {
 		planned, err := running.Plan(ctx, read, options.Parse)
-		if hasSettings := o.Loaded.File != ""; err == nil && !hasSettings {
+		if err == nil && o.Loaded.File == "" { // There is no settings file.
 			planned.NotEvaluated = append(planned.NotEvaluated, customKindNotes(planned.CustomKinds())...)
 		}
 		return planned, err

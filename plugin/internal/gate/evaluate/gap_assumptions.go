@@ -34,7 +34,7 @@ func assumptionNote(g Gap) model.NotEvaluated {
 	if g.Kind == render.ToolNotRun {
 		return model.NotEvaluated{
 			ID: "tool-assumed", Because: because,
-			How: render.RenderIt + ", or name the " + g.Unit.Kind + " with --unrelated if it creates no machines",
+			How: model.RenderAdvice + ", or name the " + g.Unit.Kind + " with --unrelated if it creates no machines",
 		}
 	}
 	return model.NotEvaluated{

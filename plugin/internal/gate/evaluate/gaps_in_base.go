@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -47,7 +48,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 // been followed already. Advice to download or to render stays valid, because it serves both revisions.
 func isClosedByChange(base *target.Unit, gap render.Gap) bool {
 	needsDownload := fetch.IsUnavailable(gap.Err) || gap.Kind != render.OrdinaryGap
-	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == render.RenderIt {
+	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == model.RenderAdvice {
 		return false
 	}
 	return !slices.ContainsFunc(headVersionOf(base).Gaps, func(inHead render.Gap) bool { return inHead.Reason == gap.Reason })

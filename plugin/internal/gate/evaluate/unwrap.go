@@ -125,7 +125,7 @@ func (u *unwrapped) addManifest(v model.Value, origin model.Origin) (isPlain boo
 
 // addYAMLStream requires each document of the text to be a manifest, or empty.
 func (u *unwrapped) addYAMLStream(text string, origin model.Origin) (isPlain bool) {
-	if docsize.Check([]byte(text)) != nil { // The text is too large.
+	if docsize.Check([]byte(text)) != nil {
 		return false
 	}
 	decoder := yaml.NewDecoder(strings.NewReader(text))

@@ -103,7 +103,7 @@ func (r *Reader) ProbeUnread(ctx context.Context) error {
 
 func (d *dumpReader) read(ctx context.Context, content io.Reader) (*workloadcluster.Cluster, error) {
 	in := bufio.NewReaderSize(content, 1<<16)
-	if hasMagic(in, 0, "\x1f\x8b") { // It is gzip.
+	if hasMagic(in, 0, "\x1f\x8b") { // These bytes begin a gzip file.
 		unzipped, err := gzip.NewReader(in)
 		if err != nil {
 			return nil, d.errorAt(1, err.Error())

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -56,7 +57,7 @@ func (w *watchCache) unwatchedKeys() []streamKey {
 	for object, get := range w.gets {
 		stream := object.stream.key
 		isPolled := w.forbidden[stream] && get.err == nil
-		if isCoreKind := stream.group == ""; isPolled && !isCoreKind {
+		if isPolled && stream.group != corev1.GroupName {
 			keys = append(keys, stream)
 		}
 	}

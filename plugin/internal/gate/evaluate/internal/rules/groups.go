@@ -53,7 +53,7 @@ func RefuserOf(rule string) model.Refuser { return rulesByID()[rule].RefusedBy }
 // domain that is listed twice.
 func BeforeDowngrade(f model.Finding) model.Finding {
 	rule := rulesByID()[f.Rule]
-	if rule.RefusedBy != model.RefusedByAdmission || rule.IfStanding != model.StaysError { // Only the other rules can be lowered.
+	if rule.RefusedBy != model.RefusedByAdmission || rule.IfStanding != model.StaysError { // The rule may have lowered a refusal.
 		f.Severity = model.Error
 	}
 	return f
