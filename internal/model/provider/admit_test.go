@@ -111,7 +111,7 @@ var admissionRows = map[string][]string{
 	},
 	"HetznerBareMetalHost": {"refused serverID: <1|2>", "accepted maintenanceMode: <false|true>"},
 	"ProxmoxMachineTemplate": {
-		"refused api: v1alpha2, checks: {<|skipCloudInitStatus: false>}",
+		"refused api: v1alpha2, checks: {<|skipCloudInitStatus: false>}", "refused api: v1alpha1, disks: {bootVolume: {sizeGb: <50|100>}}",
 		"refused api: v1alpha2, templateMetadata: {<|labels: {a: b}>}",
 	},
 	"ProxmoxCluster": {"refused api: v1alpha1, cloneSpec: {machineSpec: {worker: {disks: {bootVolume: {sizeGb: <50|100>}}}}}"},

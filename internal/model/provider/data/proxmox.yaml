@@ -20,6 +20,10 @@ kinds:
       v1alpha2: [templateID, description, pool, snapName, storage, virtualMachineID, memoryMiB, disks, network.networkDevices.*.defaultIPv4,
         network.networkDevices.*.defaultIPv6, network.*.*.routes.*.*, network.*.*.routingPolicy.*.*, checks, checks.*,
         metadataSettings.providerIDInjection]
+  refused:
+  - field: disks.bootVolume
+    when: object.apiVersion.endsWith("/v1alpha1") && object.apiVersion == oldObject.apiVersion && self.disks.bootVolume != oldSelf.disks.bootVolume
+    message: field is immutable, also in v1alpha1
   note: The provider refuses edits of this kind since its release v0.8.0, which introduced the API version v1alpha2.
   defaults:
     full: true
