@@ -34,12 +34,14 @@ func poolBootstrapRolls() Rule {
 	}
 }
 
+// warnOfUnverifiedBootstrapRoll warns only if the module itself turns the roll on, as with upgrade_mode = "Rolling".
+// An unverified effect without such a condition merely says that we do not know what the cloud does.
 func warnOfUnverifiedBootstrapRoll(in *Input, pool *flow.Node, out *model.Sink) {
 	if len(in.certainRolls(pool, contract.BootstrapData)) > 0 {
 		return
 	}
-	r, found := in.unverifiedRoll(pool, contract.BootstrapData)
-	if !found {
+	r, found := firstUnverified(pool, in.possibleRolls(pool, contract.BootstrapData))
+	if !found || len(r.Effect.Needs) == 0 {
 		return
 	}
 	f := newFindingWithProof(lastArgumentRange(r.Path), pool.Address(), r.Path,

@@ -40,14 +40,14 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 
 	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
-	undecided := false
+	var undecided []flow.Roll
 	for _, r := range rolls {
 		certainty := disruptsInstances(r)
 		if certainty == flow.No || slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
 			continue
 		}
 		if certainty == flow.Maybe {
-			undecided = true
+			undecided = append(undecided, r)
 			continue
 		}
 		origin, effect := r.Path[0], r.Path[len(r.Path)-1]
@@ -58,7 +58,9 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 			"resource's output attribute instead"))
 		return
 	}
-	if undecided {
+	if r, found := firstUnverified(pool, undecided); found {
+		out.Skip(unverifiedRollNote(pool, flow.Moving, r))
+	} else if len(undecided) > 0 {
 		in.noteUnknownEffect(pool, flow.Moving, out)
 	}
 }

@@ -17,24 +17,28 @@ func (in *Input) noteUnknownEffect(n *flow.Node, input string, out *model.Sink) 
 		out.Skip(unverifiedTypeNote(n))
 		return
 	}
-	if r, found := in.unverifiedRoll(n, input); found {
-		out.Skip(model.NotEvaluated{
-			ID: "unknown-value", Because: "a change to var." + input + " may cause the " + r.Effect.Name + " of " + n.Address() +
-				", but the Terraform provider's source does not confirm that",
-			How: "try the change on a test pool, and watch its instances",
-		})
+	if r, found := firstUnverified(n, in.possibleRolls(n, input)); found {
+		out.Skip(unverifiedRollNote(n, "a change to var."+input, r))
 		return
 	}
 	in.noteUndecidedFlow(n, input, out)
 }
 
-// unverifiedRoll returns a roll that lint cannot call certain because its fact is unverified. For example, Azure
+func unverifiedRollNote(n *flow.Node, cause string, r flow.Roll) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: "unknown-value", Because: cause + " may cause the " + r.Effect.Name + " of " + n.Address() +
+			", but the Terraform provider's source does not confirm that",
+		How: "try the change on a test pool, and watch its instances",
+	}
+}
+
+// firstUnverified returns a roll that lint cannot call certain because its fact is unverified. For example, Azure
 // itself, and not the Terraform provider, upgrades a flexible scale set with upgrade_mode = "Rolling".
-func (in *Input) unverifiedRoll(n *flow.Node, input string) (_ flow.Roll, found bool) {
+func firstUnverified(n *flow.Node, rolls []flow.Roll) (_ flow.Roll, found bool) {
 	if !isVerifiedType(n) || len(n.Open()) > 0 { // An unknown value may turn the effect off.
 		return flow.Roll{}, false
 	}
-	for _, r := range in.possibleRolls(n, input) {
+	for _, r := range rolls {
 		if r.Effect.Unverified {
 			return r, true
 		}

@@ -509,8 +509,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:    "unknown-value",
-		Title: "The answer depends on a value that is not in the Terraform module's files",
-		Fix:   "Give the variable a default, or check a Terraform plan instead.",
+		Title: "The answer depends on a value that is not in the Terraform module's files, or on the behaviour of the cloud",
+		Fix:   "Give the variable a default, or check a Terraform plan instead. If the cloud decides, try the change on a test pool.",
 	},
 	{
 		ID:    "unknown-function",
