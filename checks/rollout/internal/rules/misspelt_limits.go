@@ -1,22 +1,29 @@
 package rules
 
 import (
+	"path"
 	"strings"
 
 	"github.com/agext/levenshtein"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// reportMisspeltLimits reports each annotation that the change adds to a pool, and that was probably meant to be a
-// limit of the cluster autoscaler.
+// reportMisspeltLimits reports the annotations of a pool that were probably meant to be limits of the cluster
+// autoscaler. An old one is reported only if the change removes replicas, and so begins to rely on the limits.
 func reportMisspeltLimits(_ *compare.Change, p compare.Pool, out *model.Sink) {
-	annotations := annotationsOfPool(p, p.Object)
+	if p.IsControlPlane() { // The autoscaler never scales it.
+		return
+	}
+	now, before := definitionOfPool(p, p.Object), definitionOfPool(p, p.Old)
+	removesReplicas := poolspec.SizeIn(before).Replicas.Present() && !poolspec.SizeIn(now).Replicas.Present()
+	annotations := now.Find("metadata", "annotations")
 	for key, value := range annotations.Fields() {
-		meant := intendedLimit(key)
-		if meant == "" || annotations.Find(meant).Present() || annotationsOfPool(p, p.Old).Find(key).Present() {
+		meant := intendedLimit(key, annotations)
+		if meant == "" || before.Find("metadata", "annotations", key).Present() && !removesReplicas {
 			continue
 		}
 		message := "the cluster autoscaler ignores the annotation " + key + " of " + p.Title() + ", and scales a pool only if it has both limits"
@@ -26,31 +33,43 @@ func reportMisspeltLimits(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	}
 }
 
-// annotationsOfPool reads them from the pool's own object or from its Cluster, which may be nil.
-func annotationsOfPool(p compare.Pool, o *model.Object) model.Value {
+// definitionOfPool returns the pool's own object, or its entry in a Cluster. The object may be nil.
+func definitionOfPool(p compare.Pool, o *model.Object) model.Value {
 	switch {
 	case o == nil:
 		return model.Value{}
 	case p.InTopology():
-		return p.TopologyEntry(o).Find("metadata", "annotations")
+		return p.TopologyEntry(o)
 	}
-	return o.Find("metadata", "annotations")
+	return o.Value
 }
 
-// maxTyposInLimit allows for a missing word, as in cluster-autoscaler-node-group-min-size.
-const maxTyposInLimit = 6
+const (
+	// maxTyposInName allows for a missing word, as in cluster-autoscaler-node-group-min-size.
+	maxTyposInName = 6
+	// maxTyposInGroup is low, since the autoscaler takes another group, such as cluster.k8s.io, from the variable CAPI_GROUP.
+	maxTyposInGroup = 1
+)
 
-// intendedLimit returns the limit of the autoscaler that a key misspells, or "". A key of another API group
-// may be right, because the autoscaler takes its group from the variable CAPI_GROUP.
-func intendedLimit(key string) string {
-	meant := wellknown.AutoscalerMaxSizeAnnotation
-	if strings.Contains(strings.ToLower(key), "min") {
-		meant = wellknown.AutoscalerMinSizeAnnotation
+// intendedLimit returns the limit of the autoscaler that a key misspells and that the annotations lack, or "".
+func intendedLimit(key string, annotations model.Value) string {
+	minSize, maxSize := wellknown.AutoscalerMinSizeAnnotation, wellknown.AutoscalerMaxSizeAnnotation
+	toMin, toMax := typosInName(key, minSize), typosInName(key, maxSize)
+	meant := maxSize
+	if toMin < toMax || toMin == toMax && !annotations.Find(minSize).Present() {
+		meant = minSize
 	}
-	group, name, _ := strings.Cut(key, "/")
-	meantGroup, meantName, _ := strings.Cut(meant, "/")
-	if key == meant || group != meantGroup || levenshtein.Distance(strings.ToLower(name), meantName, nil) > maxTyposInLimit {
+	if min(toMin, toMax) > maxTyposInName || annotations.Find(meant).Present() {
+		return ""
+	}
+	group, _ := path.Split(key)
+	meantGroup, _ := path.Split(meant)
+	if group != "" && levenshtein.Distance(group, meantGroup, nil) > maxTyposInGroup {
 		return ""
 	}
 	return meant
+}
+
+func typosInName(key, limit string) int {
+	return levenshtein.Distance(strings.ToLower(path.Base(key)), path.Base(limit), nil)
 }
