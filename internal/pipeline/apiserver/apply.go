@@ -27,8 +27,8 @@ type Change struct {
 	IsRenamed func(*model.Object) bool
 	// UsesServerSideApply reports whether an object is sent with server-side apply. It may be nil.
 	UsesServerSideApply func(*model.Object) bool
-	// MayHaveHiddenFields reports whether unreadable Helm values or a ytt overlay may add to an object. It may be nil.
-	MayHaveHiddenFields func(*model.Object) bool
+	// MayBeHidden reports whether unreadable Helm values or a ytt overlay may add a field to an object. It may be nil.
+	MayBeHidden func(o *model.Object, field string) bool
 }
 
 func (c Change) isRenamed(o *model.Object) bool { return c.IsRenamed != nil && c.IsRenamed(o) }
@@ -153,8 +153,10 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 			violations = slices.DeleteFunc(violations, func(v crd.Violation) bool { return slices.Contains(ofOthers, v.Field) })
 		}
 	}
-	if len(violations) > 0 && schema.IsBuiltIn() && c.MayHaveHiddenFields != nil && c.MayHaveHiddenFields(manifest) {
-		violations = slices.DeleteFunc(violations, func(v crd.Violation) bool { return isEmptyOnBothSides(v.Field, o, old) })
+	if schema.IsBuiltIn() && c.MayBeHidden != nil {
+		violations = slices.DeleteFunc(violations, func(v crd.Violation) bool {
+			return isEmptyOnBothSides(v.Field, o, old) && c.MayBeHidden(manifest, v.Field)
+		})
 	}
 	out.reject(o, violations)
 	isAboutSpec := func(v crd.Violation) bool { return strings.HasPrefix(v.Field, "spec") }

@@ -116,8 +116,8 @@ func TestRequiredFields(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			const object = "{apiVersion: %s, metadata: {name: a, %s}, spec: {%s}}"
 			change := Change{
-				Desired:             parse(t, fmt.Sprintf(object, c.kind, "", c.after)),
-				MayHaveHiddenFields: func(*model.Object) bool { return c.hasHiddenValues },
+				Desired:     parse(t, fmt.Sprintf(object, c.kind, "", c.after)),
+				MayBeHidden: func(*model.Object, string) bool { return c.hasHiddenValues },
 			}
 			if c.before != "" {
 				change.Base = parse(t, fmt.Sprintf(object, c.kind, c.storedMetadata, c.before))

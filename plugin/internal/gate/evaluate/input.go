@@ -107,9 +107,9 @@ func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 			outcome := mgmt.Scope.Outcome(o.Reference())
 			return outcome != nil && outcome.UsesServerSideApply()
 		},
-		MayHaveHiddenFields: func(o *model.Object) bool {
+		MayBeHidden: func(o *model.Object, field string) bool {
 			outcome := mgmt.Scope.Outcome(o.Reference())
-			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields) || rules.MayBeOverlaid(mgmt, o.Reference())
+			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields) || rules.MayBeOverlaid(mgmt, o.Reference(), field)
 		},
 	}
 }

@@ -119,6 +119,7 @@ func TestAnOverlayCompletesAManifest(t *testing.T) {
 		"a new object passes":         {change: adding(overlay, plain), says: "plane: rolls no"},
 		"a removed field is unknown":  {change: sides{overlay + file("plane.yaml", plane+"  version: v1.33.1"), overlay + plain}, blocked: notKnown, omits: refused},
 		"another fault stays":         {change: adding(overlay, with(plain, "replicas: 3", "replicas: 2")), blocked: refused},
+		"another field is missing":    {change: adding(overlay, with(plain, "machineTemplate: {", "# {")), blocked: refused},
 		"an overlay for another kind": {change: adding(with(overlay, "KubeadmControlPlane", "MachineDeployment"), plain), blocked: refused},
 		"Flux runs no ytt":            {change: sides{overlay + reconciled(banner, ""), overlay + reconciled(banner+plane, "")}, blocked: refused},
 	})

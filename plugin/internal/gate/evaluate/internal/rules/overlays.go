@@ -55,10 +55,10 @@ func withoutOverlaidRefusals(mgmt management.Cluster, out Output) Output {
 func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 	ref := f.Object.Reference()
 	o, old := mgmt.FindInDesired(ref), mgmt.FindInBase(ref)
-	if f.Rule != "admission/refused" || o == nil || isDeliveredWithoutYtt(mgmt, ref) {
+	if f.Rule != "admission/refused" || o == nil {
 		return false
 	}
-	return slices.ContainsFunc(mgmt.Change.OverlaidFields(ref.Kind), func(path string) bool {
+	return slices.ContainsFunc(overlaidFields(mgmt, ref), func(path string) bool {
 		if o.Follow(path).Exists() {
 			return old == nil && f.Field == path
 		}
@@ -67,9 +67,24 @@ func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 	})
 }
 
-// MayBeOverlaid reports whether a ytt overlay may add fields to an object.
-func MayBeOverlaid(mgmt management.Cluster, ref model.Reference) bool {
-	return len(mgmt.Change.OverlaidFields(ref.Kind)) > 0 && !isDeliveredWithoutYtt(mgmt, ref)
+// MayBeOverlaid reports whether a ytt overlay may write a field of an object, a part of that field, or its parent.
+func MayBeOverlaid(mgmt management.Cluster, ref model.Reference, field string) bool {
+	return slices.ContainsFunc(overlaidFields(mgmt, ref), func(path string) bool {
+		return isAtOrBelow(path, field) || isAtOrBelow(field, path)
+	})
+}
+
+func isAtOrBelow(path, parent string) bool {
+	rest, found := strings.CutPrefix(path, parent)
+	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
+}
+
+// overlaidFields lists the paths that ytt overlays may write into an object.
+func overlaidFields(mgmt management.Cluster, ref model.Reference) []string {
+	if isDeliveredWithoutYtt(mgmt, ref) {
+		return nil
+	}
+	return mgmt.Change.OverlaidFields(ref.Kind)
 }
 
 // nearestPresentPath returns the path or its deepest parent in o. A finding about a missing field names that.
