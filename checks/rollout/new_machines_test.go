@@ -35,7 +35,9 @@ func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
 
 // classWithFlag gives the API server --cloud-provider while a condition holds.
 func classWithFlag(condition string) string {
-	return textedit.First(textedit.First(sample.Classes, "{format: cloud-config}", "{}"), "  patches:\n", `  patches:
+	// The webhook would refuse to drop clusterConfiguration as a whole when the condition ends.
+	class := textedit.First(sample.Classes, "{format: cloud-config}", "{clusterConfiguration: {apiServer: {certSANs: [api.example.com]}}}")
+	return textedit.First(class, "  patches:\n", `  patches:
   - name: cloud provider
     enabledIf: '{{ `+condition+` }}'
     definitions:
