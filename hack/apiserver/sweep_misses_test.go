@@ -36,14 +36,19 @@ var knownMisses = []miss{
 	{name: "An unknown field", matches: func(tr trial) bool {
 		return strings.Contains(tr.Refusal, "strict decoding error: unknown field")
 	}},
-	{name: "An invalid external patch", matches: func(tr trial) bool {
-		return externalPatches.MatchString(tr.Refusal)
+	{name: "An empty patch, or an invalid external one", matches: func(tr trial) bool {
+		isEmpty := tr.Edit == emptied && tr.New.GroupVersionKind().Version == "v1beta1" && strings.Contains(tr.Refusal, "one of definitions or external")
+		return isEmpty || externalPatches.MatchString(tr.Refusal)
 	}},
 	{name: "A ClusterClass that does not exist", matches: func(tr trial) bool {
 		return absentClass.MatchString(tr.Refusal)
 	}},
 	{name: "A template without the labels of its selector", matches: func(tr trial) bool {
-		return tr.Old != nil && tr.Edit == removed && strings.Contains(tr.Refusal, "must match spec.selector")
+		lacksLabels := strings.Contains(tr.Refusal, "must match spec.selector") || strings.Contains(tr.Refusal, "spec.template.metadata in body")
+		return tr.Old != nil && tr.Edit == removed && lacksLabels
+	}},
+	{name: "An upgrade of a Cluster that has no control plane yet", matches: func(tr trial) bool {
+		return tr.New.GetKind() == "Cluster" && strings.Contains(tr.Refusal, "failed to get control plane object")
 	}},
 	{name: "A reference that the topology controller also sets", matches: func(tr trial) bool {
 		return tr.New.GetKind() == "Cluster" && strings.Contains(tr.Refusal, "Ref: Forbidden: cannot be removed")

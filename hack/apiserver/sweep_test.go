@@ -257,7 +257,7 @@ func (a answer) refuses(kind string) bool {
 }
 
 // moreSpecificRules explain an invalid field in their own words, and may take the place of admission/refused.
-var moreSpecificRules = regexp.MustCompile(`^(topology/|machinepool/failure-domains$|config/ambiguous-scalar$|pin/nodepool-(invalid-config|release-refused)$)`)
+var moreSpecificRules = regexp.MustCompile(`^(topology/|machinepool/(failure-domains|taints)$|config/ambiguous-scalar$|pin/nodepool-(invalid-config|release-refused)$)`)
 
 func (a answer) hasMoreSpecificError() bool {
 	return slices.ContainsFunc(a, func(f finding) bool { return moreSpecificRules.MatchString(f.Rule) })

@@ -63,8 +63,17 @@ func referenceViolations(o *model.Object) []Violation {
 // isAboutUnconvertedReference reports whether referenceViolations already explains a fault of the field.
 func isAboutUnconvertedReference(o *model.Object, path string) bool {
 	return slices.ContainsFunc(unconvertedReferences(o), func(ref string) bool {
-		return path == ref+".apiGroup" || ref == v1beta1ControlPlaneRef && isAtOrBelow(v1beta2ControlPlaneRef, path)
+		return path == ref+".apiGroup" || ref == v1beta1ControlPlaneRef && IsAtOrBelow(v1beta2ControlPlaneRef, path)
 	})
+}
+
+// oldReferenceLacks reports whether a v1beta1 object has a reference at path, which lacks what v1beta2 calls field.
+func oldReferenceLacks(old *model.Object, path, field string) bool {
+	if field == "apiGroup" {
+		field = "apiVersion"
+	}
+	ref := old.Follow(path)
+	return old.Version() == "v1beta1" && slices.Contains(referencePathsByKind[old.Kind], path) && ref.IsMap() && !ref.Find(field).Exists()
 }
 
 // WithCurrentReferences converts the v1beta1 references in a v1beta2 object to the form that a cluster

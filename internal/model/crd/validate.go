@@ -56,7 +56,7 @@ func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
 		value, before := o.Follow(v.Field), old.Follow(v.Field)
 		if dot := strings.LastIndexByte(v.Field, '.'); dot >= 0 && !value.Exists() {
 			isDroppedByConversion := before.Exists() && IsEmpty(before)
-			return !isDroppedByConversion && !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
+			return !isDroppedByConversion && !oldReferenceLacks(old, v.Field[:dot], v.Field[dot+1:]) && !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
 		}
 		rules := sharedTable(o.APIVersion, o.Kind).find(v.Field).Rules
 		if slices.ContainsFunc(rules, func(r Rule) bool { return r.Message == v.Message }) && Equal(value, before) {

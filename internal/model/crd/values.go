@@ -53,11 +53,12 @@ func HasUnknownValue(o *model.Object, path string) bool {
 
 	// Reading the manifest may have replaced such a variable by a made-up name, or dropped its field.
 	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return (p.Use == model.ReplacedByName || p.Use == model.FieldDropped) && isAtOrBelow(p.Field, path)
+		return (p.Use == model.ReplacedByName || p.Use == model.FieldDropped) && IsAtOrBelow(p.Field, path)
 	})
 }
 
-func isAtOrBelow(path, parent string) bool {
+// IsAtOrBelow reports whether path is parent, or a field or list item inside it.
+func IsAtOrBelow(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)
 	return ok && (parent == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
 }

@@ -47,7 +47,7 @@ func HasMutatingWebhook(gk model.GroupKind) bool {
 func mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
 	// A stored object has its defaults already, so the webhook does not encode an update.
 	isEncoded := old == nil && HasMutatingWebhook(o.GroupKind())
-	return isDefaultedByWebhook(o, path) || isEncoded && isRepairedByEncoding(o, path)
+	return isDefaultedByWebhook(o, path) || isEncoded && (isRepairedByEncoding(o, path) || isInReplacedMapping(o, path))
 }
 
 // isDefaultedByWebhook reports whether a mutating webhook sets the field.
@@ -57,6 +57,23 @@ func isDefaultedByWebhook(o *model.Object, path string) bool {
 	}
 	hook := mutatingWebhooks[o.Kind]
 	return slices.Contains(hook.overwritten, path) || slices.Contains(hook.filled, path) && IsEmpty(o.Follow(path))
+}
+
+// isInReplacedMapping reports whether a field lies in a mapping that the webhook replaces by its defaults, because
+// the mapping has only zero values. An example is rollout: {before: {certificatesExpiryDays: 0}}.
+func isInReplacedMapping(o *model.Object, path string) bool {
+	return slices.ContainsFunc(mutatingWebhooks[o.Kind].filled, func(parent string) bool {
+		return IsAtOrBelow(path, parent) && hasOnlyZeros(o.Follow(parent))
+	})
+}
+
+func hasOnlyZeros(v model.Value) bool {
+	for _, field := range v.Fields() {
+		if !hasOnlyZeros(field) {
+			return false
+		}
+	}
+	return v.IsMap() || IsEmpty(v) || typeOf(v) == "integer" && v.Text() == "0"
 }
 
 // isRepairedByEncoding reports whether a field becomes valid when a webhook encodes the object from its Go type,

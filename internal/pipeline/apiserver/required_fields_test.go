@@ -45,10 +45,12 @@ func sharedCluster(managerOfClass string) string {
 
 func TestRequiredFields(t *testing.T) {
 	const (
-		deployment = "cluster.x-k8s.io/v1beta2, kind: MachineDeployment"
-		cluster    = "cluster.x-k8s.io/v1beta2, kind: Cluster"
-		nodePool   = "hypershift.openshift.io/v1beta1, kind: NodePool"
+		deployment   = "cluster.x-k8s.io/v1beta2, kind: MachineDeployment"
+		cluster      = "cluster.x-k8s.io/v1beta2, kind: Cluster"
+		nodePool     = "hypershift.openshift.io/v1beta1, kind: NodePool"
+		controlPlane = "controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlane"
 
+		kubeadm  = "version: v1.33.1, machineTemplate: {spec: {infrastructureRef: {apiGroup: example.com, kind: Example, name: a}}}, "
 		machine  = "clusterName: c, bootstrap: {dataSecretName: b}, infrastructureRef: {apiGroup: example.com, kind: Example, name: a}"
 		twoPools = "topology: {classRef: {name: s}, version: v1.33.1, workers: {machineDeployments: [{class: w, name: db}, {class: w, name: web, replicas: 3}]}}"
 		webSize  = "topology: {workers: {machineDeployments: [{name: web, replicas: 5}]}}"
@@ -107,6 +109,15 @@ func TestRequiredFields(t *testing.T) {
 		{
 			name: "HyperShift's webhook may fill in an empty release", kind: nodePool,
 			after: "clusterName: c, management: {upgradeType: Replace}, release: {image: ''}, platform: {type: None}",
+		},
+		{
+			name: "the webhook replaces a rollout that has only zero values", kind: controlPlane,
+			after: kubeadm + "rollout: {before: {certificatesExpiryDays: 0}}",
+		},
+		{
+			name: "the webhook keeps a rollout that has another value", kind: controlPlane,
+			after:        kubeadm + "rollout: {before: {certificatesExpiryDays: 0}, strategy: {type: RollingUpdate}}",
+			wantRejected: []string{"spec.rollout.before.certificatesExpiryDays"},
 		},
 		{
 			name: "an older Cluster API adds required: false", kind: "cluster.x-k8s.io/v1beta1, kind: ClusterClass",

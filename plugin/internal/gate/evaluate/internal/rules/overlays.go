@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -70,13 +71,8 @@ func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 // MayBeOverlaid reports whether a ytt overlay may write a field of an object, a part of that field, or its parent.
 func MayBeOverlaid(mgmt management.Cluster, ref model.Reference, field string) bool {
 	return slices.ContainsFunc(overlaidFields(mgmt, ref), func(path string) bool {
-		return isAtOrBelow(path, field) || isAtOrBelow(field, path)
+		return crd.IsAtOrBelow(path, field) || crd.IsAtOrBelow(field, path)
 	})
-}
-
-func isAtOrBelow(path, parent string) bool {
-	rest, found := strings.CutPrefix(path, parent)
-	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
 // overlaidFields lists the paths that ytt overlays may write into an object.
