@@ -73,7 +73,8 @@ func hasOnlyZeros(v model.Value) bool {
 			return false
 		}
 	}
-	return v.IsMap() || IsEmpty(v) || typeOf(v) == "integer" && v.Text() == "0"
+	// An empty list is decoded to an empty slice, which is not Go's zero value.
+	return v.IsMap() || !hasValue(v) || typeOf(v) == "integer" && v.Text() == "0"
 }
 
 // isRepairedByEncoding reports whether a field becomes valid when a webhook encodes the object from its Go type,
