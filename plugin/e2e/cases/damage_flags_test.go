@@ -270,7 +270,11 @@ func (n namedFile) tryDamages(t *testing.T, dir string, resave func(string) stri
 
 func (n namedFile) assertRefused(t *testing.T, damage string, got answer) {
 	assert.Equal(t, 2, got.Code, "%s: %s%s", damage, got.Stdout, got.Stderr)
-	assert.Contains(t, string(got.Stderr), n.file, damage)
+	named := n.file
+	if n.flag == "source" { // The text after "=" may be a token from the URL's query, so the error names only the host.
+		named = "--source for git.example.com"
+	}
+	assert.Contains(t, string(got.Stderr), named, damage)
 }
 
 func (n namedFile) runWith(t *testing.T, dir, content string) answer {

@@ -19,7 +19,7 @@ var cannotScale = Rule{Meta: model.Meta{
 		"The existing machines keep running, but the pool cannot scale up, and unhealthy machines are not replaced. " +
 		"The rule also reports, with the severity info, a change that upgrades the control plane and leaves an autoscaled pool at the old version. " +
 		"It warns of a misspelt min-size or max-size annotation too, because the cluster autoscaler then ignores the pool.",
-	Fix:    "Upgrade the pool to the control plane's version first. To skip the preflight checks instead, make sure that a node of the pool's version can join this control plane, and add the annotation " + wellknown.SkipPreflightChecksAnnotation + " to the MachineDeployment. Correct a misspelt annotation as the finding says.",
+	Fix:    "Upgrade the pool to the control plane's version first. To skip the preflight checks instead, make sure that a node of the pool's version can join this control plane, and add the annotation " + wellknown.SkipPreflightChecksAnnotation + " to the MachineDeployment.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
