@@ -114,12 +114,15 @@ func TestAnOverlayCompletesAManifest(t *testing.T) {
 	plane := object("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "plane",
 		"spec:\n  replicas: 3\n  kubeadmConfigSpec: {}\n  machineTemplate: {infrastructureRef: {apiVersion: "+infrastructure+", kind: DockerMachineTemplate, name: a}}")
 	plain := file("plane.yaml", plane)
+	withoutConditionType := object("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "plane",
+		"spec:\n  replicas: 3\n  version: v1.33.1\n  machineTemplate: {spec: {readinessGates: [{polarity: Positive}], "+
+			"infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: a}}}")
 	const refused = "admission/refused"
 	testScenarios(t, revisions, map[string]scenario{
 		"a new object passes":         {change: adding(overlay, plain), says: "plane: rolls no"},
 		"a removed field is unknown":  {change: sides{overlay + file("plane.yaml", plane+"  version: v1.33.1"), overlay + plain}, blocked: notKnown, omits: refused},
 		"another fault stays":         {change: adding(overlay, with(plain, "replicas: 3", "replicas: 2")), blocked: refused},
-		"another field is missing":    {change: adding(overlay, with(plain, "machineTemplate: {", "# {")), blocked: refused},
+		"another field is missing":    {change: adding(overlay, file("plane.yaml", withoutConditionType)), blocked: refused},
 		"an overlay for another kind": {change: adding(with(overlay, "KubeadmControlPlane", "MachineDeployment"), plain), blocked: refused},
 		"Flux runs no ytt":            {change: sides{overlay + reconciled(banner, ""), overlay + reconciled(banner+plane, "")}, blocked: refused},
 	})
