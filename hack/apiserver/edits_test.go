@@ -56,6 +56,10 @@ func (s *server) testRandomEdits(t *testing.T) {
 		edited := manifests[i].DeepCopy()
 		fields := editable("spec", edited.Object["spec"], schemas[edited.GetKind()])
 		what := edited.GetKind() + " " + edited.GetName() + ": " + fields[random.IntN(len(fields))].edit(random)
+		metadata, found, _ := unstructured.NestedMap(edited.Object, "spec", "template", "metadata")
+		if found && len(metadata) == 0 && edited.GetKind() == "MachineDeployment" {
+			continue // A webhook adds labels there, and this server runs none.
+		}
 		// Both sides as in a repository, where the manifest is the whole object.
 		change := apiserver.Change{Desired: snapshot(object(t, edited)), Base: snapshot(object(t, manifests[i]))}
 
