@@ -143,3 +143,20 @@ func TestRequiredFields(t *testing.T) {
 		})
 	}
 }
+
+func TestReferenceThatMovesToV1Beta2(t *testing.T) {
+	const cluster = "{apiVersion: cluster.x-k8s.io/%s, kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {%s}}}"
+	for name, c := range map[string]struct {
+		before     string
+		isRejected bool
+	}{
+		"the old reference lacks the group too": {before: "kind: Example, name: a"},
+		"the move drops the group":              {before: "apiVersion: example.com/v1, kind: Example, name: a", isRejected: true},
+	} {
+		out := Apply(Change{
+			Base:    parse(t, fmt.Sprintf(cluster, "v1beta1", c.before)),
+			Desired: parse(t, fmt.Sprintf(cluster, "v1beta2", "kind: Example, name: a")),
+		}, crd.NewCatalog(nil))
+		assert.Equal(t, c.isRejected, len(out.Rejected) > 0, "%s: %v", name, out.Rejected)
+	}
+}
