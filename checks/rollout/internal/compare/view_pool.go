@@ -167,6 +167,18 @@ func (p Pool) Entry() model.Value {
 	return p.pool.entry
 }
 
+// DefinitionIn returns the part of Object or Old that defines the pool: its entry in a Cluster, or else the whole
+// object. It is absent if the object is nil.
+func (p Pool) DefinitionIn(o *model.Object) model.Value {
+	switch {
+	case o == nil:
+		return model.Value{}
+	case p.InTopology():
+		return p.TopologyEntry(o)
+	}
+	return o.Value
+}
+
 // Class is the ClusterClass after the change. It is nil for a standalone pool, and if the class is missing.
 func (p Pool) Class() *model.Object {
 	if !p.InTopology() || p.pool.topology.after.blueprint == nil {

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"path"
+	"strconv"
 	"strings"
 
 	"github.com/agext/levenshtein"
@@ -18,10 +19,13 @@ func reportMisspeltLimits(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.IsControlPlane() { // The autoscaler never scales it.
 		return
 	}
-	now, before := definitionOfPool(p, p.Object), definitionOfPool(p, p.Old)
+	now, before := p.DefinitionIn(p.Object), p.DefinitionIn(p.Old)
 	removesReplicas := poolspec.SizeIn(before).Replicas.Present() && !poolspec.SizeIn(now).Replicas.Present()
 	annotations := now.Find("metadata", "annotations")
 	for key, value := range annotations.Fields() {
+		if _, err := strconv.Atoi(value.Text()); err != nil { // A look-alike such as ...-node-group-name has no number.
+			continue
+		}
 		meant := intendedLimit(key, annotations)
 		if meant == "" || before.Find("metadata", "annotations", key).Present() && !removesReplicas {
 			continue
@@ -31,17 +35,6 @@ func reportMisspeltLimits(_ *compare.Change, p compare.Pool, out *model.Sink) {
 		f.Subject = strings.TrimSpace(f.Subject + " " + key) // Both limits may be misspelt.
 		out.Report(withAdvice(f, "write "+meant+" if you meant that"))
 	}
-}
-
-// definitionOfPool returns the pool's own object, or its entry in a Cluster. The object may be nil.
-func definitionOfPool(p compare.Pool, o *model.Object) model.Value {
-	switch {
-	case o == nil:
-		return model.Value{}
-	case p.InTopology():
-		return p.TopologyEntry(o)
-	}
-	return o.Value
 }
 
 const (
@@ -54,17 +47,18 @@ const (
 // intendedLimit returns the limit of the autoscaler that a key misspells and that the annotations lack, or "".
 func intendedLimit(key string, annotations model.Value) string {
 	minSize, maxSize := wellknown.AutoscalerMinSizeAnnotation, wellknown.AutoscalerMaxSizeAnnotation
+	group, _ := path.Split(key)
+	groupOfLimits, _ := path.Split(minSize)
+	if group != "" && levenshtein.Distance(group, groupOfLimits, nil) > maxTyposInGroup {
+		return ""
+	}
+
 	toMin, toMax := typosInName(key, minSize), typosInName(key, maxSize)
 	meant := maxSize
 	if toMin < toMax || toMin == toMax && !annotations.Find(minSize).Present() {
 		meant = minSize
 	}
 	if min(toMin, toMax) > maxTyposInName || annotations.Find(meant).Present() {
-		return ""
-	}
-	group, _ := path.Split(key)
-	meantGroup, _ := path.Split(meant)
-	if group != "" && levenshtein.Distance(group, meantGroup, nil) > maxTyposInGroup {
 		return ""
 	}
 	return meant

@@ -37,8 +37,12 @@ var templateEdited = Rule{Meta: model.Meta{
 // An accepted edit is no problem, because the topology controller copies the template under a new name.
 func reportEditedClassTemplates(change *compare.Change, out *model.Sink) {
 	for _, o := range classInfrastructureTemplates(change) {
-		if f, ok := contentEditFinding(change, o); ok && change.RefusalRisk(o) != "" {
-			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + change.RefusalRisk(o) + "; in that case, the Clusters of the ClusterClass keep the old template"
+		f, isEdited := contentEditFinding(change, o)
+		if !isEdited {
+			continue
+		}
+		if risk := change.RefusalRisk(o); risk != "" {
+			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + risk + "; in that case, the Clusters of the ClusterClass keep the old template"
 			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
 			out.Report(f)
 		}

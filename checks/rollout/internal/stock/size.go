@@ -37,7 +37,7 @@ func Grows(p compare.Pool) bool {
 		return false
 	}
 
-	old := oldDeclaredSize(p)
+	old := poolspec.SizeIn(p.DefinitionIn(p.Old))
 	replicas, hasReplicas := old.Replicas.Int()
 	minSize, autoscaled := autoscalerMinimum(old)
 	if !hasReplicas && !autoscaled {
@@ -46,20 +46,13 @@ func Grows(p compare.Pool) bool {
 	return Size(p) > max(replicas, minSize)
 }
 
-func oldDeclaredSize(p compare.Pool) poolspec.Size {
-	if p.InTopology() {
-		return poolspec.SizeIn(p.TopologyEntry(p.Old))
-	}
-	return poolspec.SizeOf(p.Old)
-}
-
 // oldSize is how many machines a pool has at most before the change.
 func oldSize(p compare.Pool) int {
 	if p.Old == nil {
 		return 0
 	}
 
-	replicas, hasReplicas := oldDeclaredSize(p).Replicas.Int()
+	replicas, hasReplicas := poolspec.SizeIn(p.DefinitionIn(p.Old)).Replicas.Int()
 	if !hasReplicas {
 		replicas = Size(p)
 	}
