@@ -54,7 +54,10 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 // possibleUsersOfSkippedObjects lists the units with pools, if a changed unit outputs an object of an unknown
 // kind. The parser drops a Server of example.com, and only a pool's infrastructureRef shows that it matters.
 func (c *Change) possibleUsersOfSkippedObjects(units []*target.Unit) []*render.Unit {
-	if !slices.ContainsFunc(units, func(u *target.Unit) bool { return u.SkipsPossibleParts() && unitOrDeliveryChanges(u) }) {
+	mayEditPart := func(u *target.Unit) bool {
+		return slices.ContainsFunc(u.SkippedKinds(), manifest.MayBePartOfPool) && unitOrDeliveryChanges(u)
+	}
+	if !slices.ContainsFunc(units, mayEditPart) {
 		return nil
 	}
 	candidates := pendingUnits(units, func(u *target.Unit) bool { return u.Content.Has(machineContent) || u.Remote() })

@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -88,7 +89,7 @@ func (j *Job) cachedOutput(key string) *Output {
 	return j.Graph.builds.Get(key, func() *Output {
 		out := runSteps(j.steps)
 		out.mayDifferInHelm3 = j.state.mayDifferInHelm3
-		out.skipsPossibleParts = j.state.skipsPossibleParts
+		out.skippedKinds = j.state.skippedKinds
 		out.finish(j.Graph.Namespace, j.state.ChangeDigest())
 		return out
 	})
@@ -100,9 +101,9 @@ type StepState struct {
 	// planned are the digests at the end of planning.
 	planned Digests
 	// lookupDigest covers what Helm's `lookup` has found so far. It is "" if that is nothing.
-	lookupDigest       string
-	mayDifferInHelm3   bool
-	skipsPossibleParts bool
+	lookupDigest     string
+	mayDifferInHelm3 bool
+	skippedKinds     []model.GroupKind
 }
 
 // ChangeDigest returns Digests.Change of the unit. It is not known during planning.
@@ -121,5 +122,9 @@ func (s *StepState) NoteHelmDifference() { s.mayDifferInHelm3 = true }
 
 // NoteSkipped records the rendered objects that the parser left out, because no rule reads their kinds.
 func (s *StepState) NoteSkipped(objects []manifest.Skipped) {
-	s.skipsPossibleParts = s.skipsPossibleParts || slices.ContainsFunc(objects, manifest.MayBePartOfPool)
+	for _, o := range objects {
+		if !slices.Contains(s.skippedKinds, o.GroupKind) {
+			s.skippedKinds = append(s.skippedKinds, o.GroupKind)
+		}
+	}
 }

@@ -32,8 +32,8 @@ type Output struct {
 	hiddenInputsDigest string
 	// mayDifferInHelm3 is true if the objects may depend on the version of Helm.
 	mayDifferInHelm3 bool
-	// skipsPossibleParts backs Unit.SkipsPossibleParts.
-	skipsPossibleParts bool
+	// skippedKinds backs Unit.SkippedKinds.
+	skippedKinds []model.GroupKind
 }
 
 // dependsOnOtherRevision reports whether the output is valid for only one pair of base and head. Rendering

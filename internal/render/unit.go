@@ -171,10 +171,12 @@ func (u *Unit) IsUnrelated() bool {
 	return u.node != nil && u.node.Unrelated != nil && u.node.Unrelated()
 }
 
-// SkipsPossibleParts reports whether Objects omits custom resources of unknown kinds that a pool may refer to.
-func (u *Unit) SkipsPossibleParts() bool {
-	n := u.node.outputNode()
-	return n != nil && n.isRendered() && n.output.skipsPossibleParts
+// SkippedKinds lists the kinds that Objects omits, because the parser was not asked for them.
+func (u *Unit) SkippedKinds() []model.GroupKind {
+	if n := u.node.outputNode(); n != nil && n.isRendered() {
+		return n.output.skippedKinds
+	}
+	return nil
 }
 
 // InFullRun reports whether a comparison without --changed-only renders the unit, whatever changes.

@@ -24,7 +24,7 @@ func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Un
 func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) string {
 	// The real objects may be unknown, so ask what happens to one without annotations about pruning.
 	removal := options.effectOfRemoval(u, objectWithoutOverrides())
-	if removal.action != Keep && preservesResources(u) {
+	if removal.action != Keep && PreservesResources(u) {
 		removal = effect{Keep, wording.Unstored(u.String() + " is removed, and has preserveResourcesOnDeletion")}
 	}
 	if removal.action != Keep {
@@ -42,8 +42,8 @@ func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) strin
 	return removal.why.String()
 }
 
-// preservesResources reports whether an ApplicationSet's Applications are deleted without their objects.
-func preservesResources(u *target.Unit) bool {
+// PreservesResources reports whether an ApplicationSet's Applications are deleted without their objects.
+func PreservesResources(u *target.Unit) bool {
 	if !definedBy(u, manifest.ApplicationSet) {
 		return false
 	}

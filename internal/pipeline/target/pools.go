@@ -33,10 +33,11 @@ func HoldsPools(u *render.Unit, isPool PoolTest) bool {
 
 // MayHidePools reports whether a part of a unit that could not be rendered may contain pools.
 func MayHidePools(u *render.Unit) bool {
-	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gapMayHavePools(u, gap) })
+	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return GapMayHavePools(u, gap) })
 }
 
-func gapMayHavePools(u *render.Unit, gap render.Gap) bool {
+// GapMayHavePools is MayHidePools for one gap.
+func GapMayHavePools(u *render.Unit, gap render.Gap) bool {
 	if gap.Excluded {
 		return false // by --ignore or --unrelated
 	}

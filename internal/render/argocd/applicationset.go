@@ -33,7 +33,7 @@ func planApplicationSet(r *render.Recipe) {
 	}
 
 	set := &applicationSet{Recipe: r, json: text, globs: appset.Paths(text)}
-	if usesClusters(spec) {
+	if len(Generators(spec, "clusters")) > 0 {
 		set.findClusters()
 	}
 	if spec.Find("syncPolicy", "applicationsSync").Exists() {
@@ -181,9 +181,12 @@ func honorsOwnPolicy(r *render.Recipe) bool {
 
 func isTrue(setting string) bool { return strings.EqualFold(setting, "true") }
 
-func usesClusters(v model.Value) bool {
-	return slices.ContainsFunc(v.Find("generators").Items(), func(generator model.Value) bool {
-		return generator.Find("clusters").Present() || usesClusters(generator.Find("matrix")) || usesClusters(generator.Find("merge"))
+// Generators returns the generators of one type, such as "clusters", from the spec of an ApplicationSet. It
+// includes those inside a matrix or merge generator.
+func Generators(spec model.Value, generatorType string) []model.Value {
+	return lists.FlatMap(spec.Find("generators").Items(), func(entry model.Value) []model.Value {
+		own := lists.Filter([]model.Value{entry.Find(generatorType)}, model.Value.Present)
+		return slices.Concat(own, Generators(entry.Find("matrix"), generatorType), Generators(entry.Find("merge"), generatorType))
 	})
 }
 

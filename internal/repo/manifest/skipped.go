@@ -33,8 +33,8 @@ func SkippedIn(f *File) []Skipped { return f.skipped }
 // addOnGroups, with their subgroups, are common in the charts of add-ons, and belong to no provider of machines.
 var addOnGroups = []string{"k8s.io", "cert-manager.io", "cilium.io", wellknown.ExternalSecretsGroup, "fluxcd.io", "istio.io", "kyverno.io", "metallb.io", "monitoring.coreos.com", "traefik.io"}
 
-// MayBePartOfPool reports whether a skipped object is a custom resource that a pool or Cluster could refer to.
-func MayBePartOfPool(o Skipped) bool {
-	isAddOn := slices.ContainsFunc(addOnGroups, func(group string) bool { return strings.HasSuffix("."+o.Group, "."+group) })
-	return strings.Contains(o.Group, ".") && !isAddOn
+// MayBePartOfPool reports whether a skipped kind is a custom resource that a pool or Cluster could refer to.
+func MayBePartOfPool(gk model.GroupKind) bool {
+	isAddOn := slices.ContainsFunc(addOnGroups, func(group string) bool { return strings.HasSuffix("."+gk.Group, "."+group) })
+	return strings.Contains(gk.Group, ".") && !isAddOn
 }

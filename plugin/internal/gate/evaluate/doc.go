@@ -32,7 +32,7 @@
 //	unrelated*.go, dependency_closure.go              whether pools need what was not rendered
 //	add_on*.go, hidden_dependencies.go                whether pools need the objects of an add-on
 //	hidden_readers.go, placeholders.go                values whose reader or content is missing
-//	generator_folder*.go, cluster_secrets.go          ApplicationSets that need data from outside git
+//	generator_*.go, cluster_secrets.go                ApplicationSets that need data from outside git
 //	removed_folders.go, unread_kinds.go               folders that are gone, and kinds to read again
 //	only_in_base.go, without_base.go                  input that lacks one side
 //	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change

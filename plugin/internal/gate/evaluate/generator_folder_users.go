@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -64,15 +65,15 @@ func generatorInputs(set *target.Unit) []kinds.Link {
 	return append(lookedUp, generatorConfigMaps(set.Definition.Find("spec"))...)
 }
 
-// generatorConfigMaps searches the spec of an ApplicationSet, or of a matrix or merge generator.
-func generatorConfigMaps(spec model.Value) []kinds.Link {
-	return lists.FlatMap(spec.Find("generators").Items(), func(generator model.Value) []kinds.Link {
-		name := cmp.Or(generator.Find("plugin", "configMapRef", "name").Text(), generator.Find("clusterDecisionResource", "configMapRef").Text())
-		if name != "" {
-			return []kinds.Link{{Kind: manifest.ConfigMap.Kind, Name: name}}
+// generatorConfigMaps searches the spec of an ApplicationSet.
+func generatorConfigMaps(spec model.Value) (links []kinds.Link) {
+	for _, generator := range slices.Concat(argocd.Generators(spec, "plugin"), argocd.Generators(spec, "clusterDecisionResource")) {
+		ref := generator.Find("configMapRef")
+		if name := cmp.Or(ref.Find("name").Text(), ref.Text()); name != "" {
+			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name})
 		}
-		return append(generatorConfigMaps(generator.Find("matrix")), generatorConfigMaps(generator.Find("merge"))...)
-	})
+	}
+	return links
 }
 
 // hasValue reports whether an object has a name as a value outside its metadata, or in an embedded document.

@@ -34,7 +34,7 @@ type objectChange struct {
 	excluded, refused bool
 	comparesTwoDumps  bool
 
-	// mayBeSelectedByLabels is true if a unit that is not rendered may find the object by its labels.
+	// mayBeSelectedByLabels is true if a Placement, or a unit that is not rendered, may find the object by its labels.
 	mayBeSelectedByLabels bool
 	usedByClass           bool
 	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.

@@ -53,7 +53,9 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	ref := desired.Reference()
 	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
-		written := *o.RenderedInHead[0].Object
+		// An ApplicationSet may generate another object of this name.
+		i := slices.IndexFunc(o.RenderedInHead, isWritten)
+		written := *o.RenderedInHead[max(i, 0)].Object
 		written.Object = manifest.AsKustomizeReads(written.Object)
 		return &written
 	}

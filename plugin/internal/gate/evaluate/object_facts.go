@@ -39,6 +39,8 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 
 	f.relations.classify(c) // sets the role and the relation
 
+	c.mayBeSelectedByLabels = c.mayBeSelectedByLabels || c.object().GroupKind() == kinds.ManagedCluster
+
 	// A hazard is a way to harm machines that do not refer to the object, as by deleting their Namespace.
 	c.hazard = cmp.Or(
 		c.hazard,
@@ -46,6 +48,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		adoptionHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
+		clusterSelectionHazard(c, f.relations.poolSets, f.relations.clusterSelectors),
 	)
 
 	// The other facts are costly, and no rule reads them for these objects.

@@ -79,6 +79,9 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
+	if c := takenNameChange(o, relations.poolSets); c != nil && mgmt.Scope.Reports(c.new) {
+		return c
+	}
 	object := syncplan.LastManifest(o)
 	if !o.Changes() || object == nil || !mgmt.Scope.Reports(object) {
 		return nil

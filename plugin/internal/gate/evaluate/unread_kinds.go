@@ -8,8 +8,8 @@ import (
 )
 
 // UnreadKinds lists the kinds with which the caller must read the input again. The parser skips kinds that it
-// does not know to matter. But a pool may name a template in its provider's own API group, and a tool whose
-// output cannot be rendered may read objects of any kind.
+// does not know to matter. But a pool may name a template in its provider's own API group, a tool whose
+// output cannot be rendered may read objects of any kind, and a Placement may choose the clusters that get pools.
 func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	out := unreadParts(change, wasRead)
 	for _, u := range headAndBaseUnits(change) {
@@ -23,6 +23,9 @@ func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []
 				}
 			}
 		}
+	}
+	for _, gk := range skippedSelectionKinds(change) {
+		out = append(out, kinds.Link{Group: gk.Group, Kind: gk.Kind})
 	}
 	return lists.Distinct(out)
 }

@@ -1,0 +1,53 @@
+package evaluate
+
+import (
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// takenNameChange returns the addition of an Application that may overwrite a generated one, or nil. Suppose that
+// a set's template has the name {{name}}-pools, and the change adds the Application edge-pools. Argo CD may then
+// sync the new source, and prune the pools of the cluster edge, before the set's controller restores its own.
+func takenNameChange(o *apply.Outcome, sets []*target.Unit) *objectChange {
+	// The controller of a set overwrites no Application that another set owns.
+	written := slices.IndexFunc(o.RenderedInHead, isWritten)
+	if o.GroupKind != manifest.Application || written < 0 || slices.ContainsFunc(o.RenderedInBase, isWritten) {
+		return nil
+	}
+	for _, set := range sets {
+		if set.Namespace == o.Namespace && mayGenerateWithPools(set, o.Name) {
+			hazard := set.String() + " may generate an Application of this name, which the change would overwrite, and whose pools Argo CD may then prune"
+			return &objectChange{action: created, new: o.RenderedInHead[written].Object.Object, hazard: hazard}
+		}
+	}
+	return nil
+}
+
+// isWritten is false for an Application that a set generates.
+func isWritten(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
+
+// mayGenerateWithPools is false for an Application that the change takes out of the set, whose pools get verdicts.
+func mayGenerateWithPools(set *target.Unit, name string) bool {
+	isGenerated := func(app *target.Unit) bool {
+		isStillGenerated := slices.ContainsFunc(headVersionOf(set).Objects, func(o *render.Object) bool { return o.Name == name })
+		return app.Name == name && isStillGenerated && target.MayDeliverPools(app, target.OwnsMachines)
+	}
+	isInGap := func(gap render.Gap) bool { return target.GapMayHavePools(set.Unit, gap) && mayGenerate(gap, name) }
+	return slices.ContainsFunc(set.Children, isGenerated) || slices.ContainsFunc(set.Gaps, isInGap)
+}
+
+// mayGenerate reports whether an Application in the gap of a set may have a name. A bare {{name}} would match
+// every new Application, so it stands only for the names of the folders that the set may apply.
+func mayGenerate(gap render.Gap, name string) bool {
+	namesFolder := slices.ContainsFunc(gap.Items, func(item render.GapItem) bool { return path.Base(item.Folder) == name })
+	return slices.ContainsFunc(render.PossibleSources(gap), func(source render.PossibleSource) bool {
+		template := source.Application.Name
+		return render.GlobsOverlap(appset.NameGlob(template), name) && (appset.HasFixedText(template) || namesFolder)
+	})
+}
