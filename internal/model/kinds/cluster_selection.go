@@ -4,28 +4,24 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
-
-const (
-	ocmClusterGroup = "cluster.open-cluster-management.io"
-	ocmAppsGroup    = "apps.open-cluster-management.io"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
 	// PlacementLabel is on each PlacementDecision, and has the name of its Placement.
-	PlacementLabel = ocmClusterGroup + "/placement"
+	PlacementLabel = wellknown.OCMClusterGroup + "/placement"
 	// ClusterSetLabel moves a ManagedCluster from the default ManagedClusterSet into another.
-	ClusterSetLabel = ocmClusterGroup + "/clusterset"
+	ClusterSetLabel = wellknown.OCMClusterGroup + "/clusterset"
 )
 
 // With these kinds, Open Cluster Management decides which clusters the generators of an ApplicationSet find.
 var (
-	ManagedCluster           = model.GroupKind{Group: ocmClusterGroup, Kind: "ManagedCluster"}
-	ManagedClusterSet        = model.GroupKind{Group: ocmClusterGroup, Kind: "ManagedClusterSet"}
-	ManagedClusterSetBinding = model.GroupKind{Group: ocmClusterGroup, Kind: "ManagedClusterSetBinding"}
-	Placement                = model.GroupKind{Group: ocmClusterGroup, Kind: "Placement"}
-	PlacementRule            = model.GroupKind{Group: ocmAppsGroup, Kind: "PlacementRule"}
-	GitOpsCluster            = model.GroupKind{Group: ocmAppsGroup, Kind: "GitOpsCluster"}
+	ManagedCluster           = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "ManagedCluster"}
+	ManagedClusterSet        = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "ManagedClusterSet"}
+	ManagedClusterSetBinding = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "ManagedClusterSetBinding"}
+	Placement                = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "Placement"}
+	PlacementRule            = model.GroupKind{Group: wellknown.OCMAppsGroup, Kind: "PlacementRule"}
+	GitOpsCluster            = model.GroupKind{Group: wellknown.OCMAppsGroup, Kind: "GitOpsCluster"}
 )
 
 // ClusterSelectionKinds lists the kinds above.

@@ -30,7 +30,7 @@ var managers = []manager{
 	{"Rancher", Product, "rke-machine-config.cattle.io", nil},
 	{"Tanzu", Product, "run.tanzu.vmware.com", []string{"TanzuKubernetesCluster"}},
 
-	{"Advanced Cluster Management", NodeManager, "cluster.open-cluster-management.io", []string{"ClusterCurator"}},
+	{"Advanced Cluster Management", NodeManager, wellknown.OCMClusterGroup, []string{"ClusterCurator"}},
 	{"Crossplane", NodeManager, ".crossplane.io", crossplanePools},
 	{"Crossplane", NodeManager, ".upbound.io", crossplanePools},
 	{"Gardener", NodeManager, "core.gardener.cloud", []string{"Shoot"}},

@@ -34,6 +34,8 @@ const (
 	MachineConfigGroup       = "machineconfiguration.openshift.io"
 	Metal3Group              = "metal3.io"
 	Metal3IPAMGroup          = "ipam.metal3.io"
+	OCMAppsGroup             = "apps.open-cluster-management.io"
+	OCMClusterGroup          = "cluster.open-cluster-management.io"
 	OCMPolicyGroup           = "policy.open-cluster-management.io"
 	OCMWorkGroup             = "work.open-cluster-management.io"
 	OLMGroup                 = "operators.coreos.com"

@@ -24,6 +24,7 @@ var clusterScopedKinds = map[string][]string{
 	"scheduling.k8s.io":                  {"PriorityClass"},
 	"storage.k8s.io":                     {"CSIDriver", "CSINode", "StorageClass", "VolumeAttachment"},
 	"cert-manager.io":                    {"ClusterIssuer"},
+	wellknown.OCMClusterGroup:            {"ManagedCluster", "ManagedClusterSet"},
 	"config.openshift.io":                {"ClusterOperator", "ClusterVersion", "Infrastructure"},
 	wellknown.K0rdentGroup:               {"Management"},
 	"karpenter.k8s.aws":                  {"EC2NodeClass"},

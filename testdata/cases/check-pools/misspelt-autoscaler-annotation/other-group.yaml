@@ -3,7 +3,7 @@ kind: MachineDeployment
 metadata:
   name: web
   namespace: prod
-  annotations: {machine.openshift.io/cluster-api-autoscaler-node-group-min-size: "2", machine.openshift.io/cluster-api-autoscaler-node-group-max-size: "9"}
+  annotations: {machine.openshift.io/cluster-api-autoscaler-node-group-min-size: "2", machine.openshift.io/cluster-api-autoscaler-node-group-max-size: "9", cluster.x-k8s.io/cluster-api-autoscaler-node-group-name: web}
 spec:
   clusterName: shop
   replicas: 4
