@@ -20,15 +20,15 @@ type providedObject struct {
 	provider *node
 }
 
-// SecretTypeLabel says what Argo CD uses a Secret for.
-const SecretTypeLabel = "argocd.argoproj.io/secret-type"
+// secretTypeLabel says what Argo CD uses a Secret for.
+const secretTypeLabel = "argocd.argoproj.io/secret-type"
 
 // ClusterSecrets is the index key under which all cluster Secrets of Argo CD are found.
 var ClusterSecrets = model.Reference{GroupKind: manifest.Secret}
 
 // IsClusterSecret reports whether an object is a cluster Secret of Argo CD, or makes one.
 func IsClusterSecret(o *model.Object) bool {
-	return manifest.SecretMetadata(o).Find("labels", SecretTypeLabel).Text() == "cluster"
+	return manifest.SecretMetadata(o).Find("labels", secretTypeLabel).Text() == "cluster"
 }
 
 func newObjectIndex(g *Graph) objectIndex {

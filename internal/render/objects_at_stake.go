@@ -60,7 +60,7 @@ func targetsOf(edit kustomize.Edit) []kinds.Link {
 			links = append(links, kinds.Link{Kind: kind, Name: name})
 		}
 	}
-	if strings.Contains(edit.Text, SecretTypeLabel) {
+	if strings.Contains(edit.Text, secretTypeLabel) {
 		links = append(links, ClusterSecretsLink)
 	}
 	return links

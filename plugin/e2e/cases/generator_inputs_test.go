@@ -7,8 +7,8 @@ import (
 
 const (
 	decisionGenerator = "{clusterDecisionResource: {configMapRef: decisions, labelSelector: {matchLabels: {cluster.open-cluster-management.io/placement: sites}}}}"
-	dependsOnObject   = "the Applications of ApplicationSet argocd/set depend on this object"
-	takesName         = "ApplicationSet argocd/set may generate an Application of this name"
+	dependsOnObject   = "the Applications of ApplicationSet argocd/set (argo/set.yaml) may depend on this object"
+	takesName         = "ApplicationSet argocd/set (argo/set.yaml) may generate an Application of this name"
 )
 
 const hubObjects = `-- hub/placement.yaml --
@@ -75,6 +75,7 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 		deliveryEdit{"a new label that the Placement excludes", "hub/east.yaml", "region:", "retired: 'true', region:", dependsOnObject},
 		deliveryEdit{"a new label for another cluster set", "hub/east.yaml", "region:", "cluster.open-cluster-management.io/clusterset: eu, region:", dependsOnObject},
 		deliveryEdit{"another new label", "hub/east.yaml", "region:", "backup: daily, region:", ""},
+		deliveryEdit{"a new label whose key is a common word", "hub/east.yaml", "region:", "name: east, region:", ""},
 		deliveryEdit{"its ConfigMap", "hub/decisions.yaml", "clusterName", "name", dependsOnObject},
 		deliveryEdit{"a cluster Secret is removed", "hub/secret.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is renamed", "hub/secret.yaml", "stringData: {name: west", "stringData: {name: south", dependsOnObject},
@@ -93,6 +94,45 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 	)
 }
 
+func TestOtherFormsOfAGeneratorsObjects(t *testing.T) {
+	const placement = "apiVersion: cluster.open-cluster-management.io/v1beta1\nkind: Placement\nmetadata: {name: sites, namespace: argocd}\nspec: {clusterSets: [all]}\n"
+	const externalSecret = `-- hub/external.yaml --
+apiVersion: external-secrets.io/v1
+kind: ExternalSecret
+metadata: {name: west, namespace: argocd}
+spec:
+  refreshInterval: 1h
+  target:
+    template:
+      metadata: {labels: {argocd.argoproj.io/secret-type: cluster}}
+      data: {name: west, server: "https://west.example.com"}
+`
+	const decision = `-- hub/decision.yaml --
+apiVersion: cluster.open-cluster-management.io/v1beta1
+kind: PlacementDecision
+metadata: {name: sites-decision-1, namespace: argocd, labels: {cluster.open-cluster-management.io/placement: sites}}
+`
+	sites := sitesWithPools(decisionGenerator, "")
+	testEdits(t, "-- prod/p.yaml --\n"+placement+"-- staging/p.yaml --\n"+placement+sites,
+		deliveryEdit{"the first of two copies is edited", "prod/p.yaml", "[all]", "[eu]", dependsOnObject},
+		deliveryEdit{"the second is edited", "staging/p.yaml", "[all]", "[eu]", dependsOnObject},
+		deliveryEdit{"the first is removed", "prod/p.yaml", "", "", dependsOnObject},
+		deliveryEdit{"the second is removed", "staging/p.yaml", "", "", dependsOnObject},
+		deliveryEdit{"a comment in one of them", "staging/p.yaml", "spec:", "# All sites.\nspec:", ""},
+	)
+	testEdits(t, "-- hub/p.yaml --\n"+strings.Replace(placement, ", namespace: argocd", "", 1)+externalSecret+decision+sites,
+		deliveryEdit{"a Placement without a namespace", "hub/p.yaml", "[all]", "[eu]", dependsOnObject},
+		deliveryEdit{"a PlacementDecision is removed", "hub/decision.yaml", "", "", dependsOnObject},
+		deliveryEdit{"an ExternalSecret renames its cluster", "hub/external.yaml", "data: {name: west", "data: {name: south", dependsOnObject},
+		deliveryEdit{"it no longer registers a cluster", "hub/external.yaml", "secret-type: cluster", "secret-type: repository", dependsOnObject},
+		deliveryEdit{"its interval", "hub/external.yaml", "1h", "2h", ""},
+	)
+	const preserve = "  syncPolicy: {preserveResourcesOnDeletion: true}\n"
+	testEdits(t, sites+preserve+"---\n"+placement,
+		deliveryEdit{"the set stops preserving in the same change", "argo/set.yaml", preserve + "---\n" + placement, "", dependsOnObject},
+	)
+}
+
 func TestObjectsOfAClusterGenerator(t *testing.T) {
 	const generator = "{clusters: {selector: {matchLabels: {region: eu}}}}"
 	const registration = `-- hub/gitops.yaml --
@@ -104,6 +144,7 @@ spec: {placementRef: {kind: Placement, name: sites}}
 	testEdits(t, hubObjects+sitesWithPools(generator, ""),
 		deliveryEdit{"a cluster is removed", "hub/east.yaml", "", "", dependsOnObject},
 		deliveryEdit{"the selected label", "hub/east.yaml", "region: eu", "region: us", dependsOnObject},
+		deliveryEdit{"a new label whose key is a field of the set", "hub/east.yaml", "region:", "source: git, region:", ""},
 		deliveryEdit{"another label", "hub/east.yaml", "gold", "silver", ""},
 		deliveryEdit{"a Placement that registers no cluster", "hub/placement.yaml", "[all]", "[eu]", ""},
 	)
@@ -112,6 +153,11 @@ spec: {placementRef: {kind: Placement, name: sites}}
 		deliveryEdit{"the Placement that registers the clusters", "hub/placement.yaml", "[all]", "[eu]", dependsOnObject},
 		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", ""},
 	)
+	for _, value := range []string{"{{metadata.labels.tier}}", `{{index .metadata.labels "tier"}}`, "{{toJson .metadata.labels}}"} {
+		testEdits(t, hubObjects+sitesWithPools("{clusters: {values: {size: '"+value+"'}}}", "  syncPolicy: {preserveResourcesOnDeletion: true}\n"),
+			deliveryEdit{"a label in " + value, "hub/east.yaml", "gold", "silver", dependsOnObject},
+		)
+	}
 	testEdits(t, hubObjects+sitesWithPools("{pullRequest: {}}", ""),
 		deliveryEdit{"a generator that needs no cluster", "hub/east.yaml", "", "", ""},
 	)
@@ -131,6 +177,7 @@ spec:
 	chart := deliveredChart("charts/web", addOn)
 	testEdits(t, chart+sitesWithPools("{clusters: {}}", ""),
 		addApplication("the name fits the template", "name: app-east, namespace: argocd", takesName),
+		addApplication("no namespace", "name: app-east", takesName),
 		addApplication("another name", "name: wiki, namespace: argocd", ""),
 		addApplication("another namespace", "name: app-east, namespace: team", ""),
 	)

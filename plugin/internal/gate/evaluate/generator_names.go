@@ -9,28 +9,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // takenNameChange returns the addition of an Application that may overwrite a generated one, or nil. Suppose that
 // a set's template has the name {{name}}-pools, and the change adds the Application edge-pools. Argo CD may then
 // sync the new source, and prune the pools of the cluster edge, before the set's controller restores its own.
-func takenNameChange(o *apply.Outcome, sets []*target.Unit) *objectChange {
+func takenNameChange(o *apply.Outcome, sets []poolSet) *objectChange {
 	// The controller of a set overwrites no Application that another set owns.
-	written := slices.IndexFunc(o.RenderedInHead, isWritten)
-	if o.GroupKind != manifest.Application || written < 0 || slices.ContainsFunc(o.RenderedInBase, isWritten) {
+	isWritten := func(rendered target.DeliveredObject) bool { return rendered.Unit.Kind != manifest.ApplicationSet.Kind }
+	if o.GroupKind != manifest.Application || !slices.ContainsFunc(o.RenderedInHead, isWritten) || slices.ContainsFunc(o.RenderedInBase, isWritten) {
 		return nil
 	}
 	for _, set := range sets {
-		if set.Namespace == o.Namespace && mayGenerateWithPools(set, o.Name) {
-			hazard := set.String() + " may generate an Application of this name, which the change would overwrite, and whose pools Argo CD may then prune"
-			return &objectChange{action: created, new: o.RenderedInHead[written].Object.Object, hazard: hazard}
+		if mayBeSameNamespace(set.unit.Namespace, o.Namespace) && mayGenerateWithPools(set.unit, o.Name) {
+			hazard := set.title() + " may generate an Application of this name, which the change would overwrite, and whose pools Argo CD may then prune"
+			written := lists.Filter(o.RenderedInHead, isWritten)
+			return &objectChange{action: created, new: written[0].Object.Object, copies: written, hazard: hazard}
 		}
 	}
 	return nil
 }
-
-// isWritten is false for an Application that a set generates.
-func isWritten(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
 
 // mayGenerateWithPools is false for an Application that the change takes out of the set, whose pools get verdicts.
 func mayGenerateWithPools(set *target.Unit, name string) bool {

@@ -87,6 +87,13 @@ func (c *objectChange) gainsTopologyOwnedLabel() bool {
 
 func (f field) isSpecPaused() bool { return slices.Equal(f.path, []string{"spec", "paused"}) }
 
+func (f field) labelKey() (key string, isLabel bool) {
+	if len(f.path) != 3 || f.path[0] != "metadata" || f.path[1] != "labels" {
+		return "", false
+	}
+	return f.path[2], true
+}
+
 func (f field) isPauseAnnotation() bool {
 	return slices.Equal(f.path, []string{"metadata", "annotations", wellknown.PausedAnnotation})
 }

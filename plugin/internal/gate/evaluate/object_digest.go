@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -16,6 +17,12 @@ import (
 // a preflight in the cluster agree, and on no value of a Secret.
 func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string {
 	ref := c.object().Reference()
+	if len(c.copies) > 0 {
+		contents := lists.Map(c.copies, func(o target.DeliveredObject) string {
+			return r.mask(o.PublicContent() + manifest.Canonical(o.Find("metadata", "labels")))
+		})
+		return manifest.Hash(append([]string{ref.Group, ref.Kind, ref.Namespace, ref.Name}, contents...)...)
+	}
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
 	}
@@ -53,9 +60,7 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	ref := desired.Reference()
 	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
-		// An ApplicationSet may generate another object of this name.
-		i := slices.IndexFunc(o.RenderedInHead, isWritten)
-		written := *o.RenderedInHead[max(i, 0)].Object
+		written := *o.RenderedInHead[0].Object
 		written.Object = manifest.AsKustomizeReads(written.Object)
 		return &written
 	}

@@ -48,7 +48,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		adoptionHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
-		clusterSelectionHazard(c, f.relations.poolSets, f.relations.clusterSelectors),
+		clusterSelectionHazard(c, f.relations.poolSets),
 	)
 
 	// The other facts are costly, and no rule reads them for these objects.

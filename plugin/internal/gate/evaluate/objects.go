@@ -79,7 +79,7 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
-	if c := takenNameChange(o, relations.poolSets); c != nil && mgmt.Scope.Reports(c.new) {
+	if c := cmp.Or(takenNameChange(o, relations.poolSets), hazardousChangeOfCopy(o, relations.poolSets)); c != nil && mgmt.Scope.Reports(c.object()) {
 		return c
 	}
 	object := syncplan.LastManifest(o)

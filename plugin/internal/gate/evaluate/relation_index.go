@@ -39,10 +39,7 @@ type relations struct {
 	// referencedParts are the objects that pools and Clusters refer to, before or after the change.
 	referencedParts func() *kinds.Required
 	poolNamespaces  func() poolNamespaceList
-	// poolSets are the ApplicationSets whose pools the change may endanger, and clusterSelectors the
-	// Placements and other objects that may choose their clusters.
-	poolSets         []*target.Unit
-	clusterSelectors func() []*model.Object
+	poolSets        []poolSet
 	// baseIsPlain is true if the base may be a cluster or a dump.
 	baseIsPlain bool
 }
@@ -84,8 +81,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })
 	r.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
-	r.poolSets = lastingPoolSets(change)
-	r.clusterSelectors = sync.OnceValue(func() []*model.Object { return findClusterSelectors(units) })
+	r.poolSets = findPoolSets(change)
 	r.baseIsPlain = change.BaseIsPlain()
 	return r
 }

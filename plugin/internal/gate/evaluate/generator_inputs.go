@@ -1,0 +1,110 @@
+package evaluate
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file says which objects and labels may decide the clusters of an ApplicationSet. With Open Cluster
+// Management, a Placement selects ManagedClusters from the ManagedClusterSets that are bound to its namespace.
+// A generator reads the result in a PlacementDecision, or through the cluster Secrets that a GitOpsCluster writes.
+
+func (s poolSet) mayRead(o *model.Object) bool {
+	hasDecisions := len(s.decisionGenerators) > 0
+	switch o.GroupKind() {
+	case kinds.ManagedCluster, kinds.GitOpsCluster:
+		return s.usesClusters()
+	case kinds.ManagedClusterSet:
+		return s.usesPlacements()
+	case kinds.ManagedClusterSetBinding:
+		return s.mayUsePlacement(o.Namespace, anyName)
+	case kinds.Placement, kinds.PlacementRule:
+		return s.mayUsePlacement(o.Namespace, o.Name)
+	case kinds.PlacementDecision:
+		placement, _ := o.Label(kinds.PlacementLabel)
+		return s.mayUsePlacement(o.Namespace, placement)
+	case manifest.ConfigMap:
+		link := kinds.Link{Kind: o.Kind, Name: o.Name}
+		return mayBeSameNamespace(o.Namespace, s.unit.Namespace) && slices.Contains(generatorConfigMaps(s.unit.Definition.Find("spec")), link)
+	}
+	// The Secrets of a Cluster generator need no rule here, because rendering shows their effect.
+	return hasDecisions && mayBeSameNamespace(o.Namespace, s.unit.Namespace) && render.IsClusterSecret(o)
+}
+
+func (s poolSet) usesPlacements() bool { return s.mayUsePlacement(anyName, anyName) }
+
+// mayUsePlacement reports whether a generator reads the decisions of a Placement, or a GitOpsCluster registers
+// the clusters of that Placement with Argo CD.
+func (s poolSet) mayUsePlacement(namespace, name string) bool {
+	readsIt := func(generator model.Value) bool {
+		return mayBeSameNamespace(namespace, s.unit.Namespace) && mayBeSameName(name, placementOf(generator))
+	}
+	registersIt := func(o *model.Object) bool {
+		placement := o.Find("spec", "placementRef", "name").Text()
+		return o.GroupKind() == kinds.GitOpsCluster && mayBeSameNamespace(namespace, o.Namespace) && mayBeSameName(name, placement)
+	}
+	return slices.ContainsFunc(s.decisionGenerators, readsIt) || s.usesClusters() && slices.ContainsFunc(s.selectionObjects(), registersIt)
+}
+
+var decisionSuffix = regexp.MustCompile(`-decision-\d+$`)
+
+// placementOf returns anyName unless a generator names one Placement. The decisions of the Placement sites have
+// that name in a label, and are themselves named sites-decision-1 and so on.
+func placementOf(generator model.Value) string {
+	name := decisionSuffix.ReplaceAllString(generator.Find("name").Text(), "")
+	return cmp.Or(name, generator.Find("labelSelector", "matchLabels", kinds.PlacementLabel).Text())
+}
+
+func mayBeSameName(a, b string) bool {
+	isUnknown := func(name string) bool {
+		return name == anyName || manifest.IsComputed(name) || strings.Contains(name, "{{")
+	}
+	return a == b || isUnknown(a) || isUnknown(b)
+}
+
+// mayBeSameNamespace does not trust the default, which a manifest for `kubectl apply -n argocd` has here.
+func mayBeSameNamespace(a, b string) bool {
+	return mayBeSameName(a, b) || a == metav1.NamespaceDefault || b == metav1.NamespaceDefault
+}
+
+// readsLabel reports whether a Cluster generator may select by a label of a ManagedCluster, or pass it to the
+// template. Those labels are copied to the cluster Secret.
+func (s poolSet) readsLabel(key string) bool {
+	matchesIt := func(generator model.Value) bool { return generator.Find("selector", "matchLabels", key).Present() }
+	set := s.unit.Definition
+	return slices.ContainsFunc(s.clusterGenerators, matchesIt) ||
+		len(s.clusterGenerators) > 0 && (set.Mentions("metadata.labels."+key) || hasExpressionOnLabel(set.Object, key))
+}
+
+// mayDeselectBy reports whether the edit of a label may take a ManagedCluster out of a Placement of the set.
+func (s poolSet) mayDeselectBy(key string, edit field) bool {
+	switch {
+	case !s.usesPlacements():
+		return false
+	case edit.old.Exists(), key == kinds.ClusterSetLabel: // The Placement that needs the label may be outside the input.
+		return true
+	}
+	// A new label deselects a cluster only through an operator such as NotIn.
+	return slices.ContainsFunc(s.selectionObjects(), func(o *model.Object) bool { return hasExpressionOnLabel(o, key) })
+}
+
+// readsAllLabels matches a template such as {{ toYaml .metadata.labels }}.
+var readsAllLabels = regexp.MustCompile(`metadata\.labels\s*[|})-]`)
+
+// hasExpressionOnLabel searches matchExpressions, and templates or CEL such as `index .metadata.labels "region"`.
+func hasExpressionOnLabel(o *model.Object, key string) (found bool) {
+	manifest.VisitScalars(o.Find("spec"), func(v model.Value) {
+		text := v.Text()
+		found = found || text == key || strings.Contains(text, "labels") && (strings.Contains(text, key) || readsAllLabels.MatchString(text))
+	})
+	return found
+}
