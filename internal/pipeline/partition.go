@@ -163,6 +163,7 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 		isDuplicated: p.isDuplicated,
 		isAmbiguous:  p.isAmbiguous,
 		outcomes:     map[model.Reference]*apply.Outcome{},
+		ownCopies:    map[model.Reference]objectCopies{},
 		unreported:   map[model.Reference]bool{},
 	}
 	for _, copies := range p.relevantObjects(key) {
@@ -173,6 +174,9 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 
 		s.orderedOutcomes = append(s.orderedOutcomes, o)
 		s.outcomes[o.Reference] = o
+		if own := p.ownCopies(copies, key); len(own) > 1 {
+			s.ownCopies[o.Reference] = lists.Filter(own, isInSelectedUnit)
+		}
 		belongsToOtherScope := p.keys.scopeOf(o.Target) != key
 		standsForSeveralCopies := isMerged(o)
 		repeatsOtherScope := o.CopyOf != nil && p.keys.scopeOf(o.CopyOf.Target) != key

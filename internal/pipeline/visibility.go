@@ -46,6 +46,15 @@ func (p *partition) ownCopy(copies objectCopies, scope target.Key) *apply.Outcom
 	return nil
 }
 
+// ownCopies is nil for a name that only one target defines. It leaves out the copies in a kustomization that only
+// repeats what Flux or Argo CD delivers.
+func (p *partition) ownCopies(copies objectCopies, scope target.Key) objectCopies {
+	if len(copies) < 2 {
+		return nil
+	}
+	return lists.Filter(copies, func(o *apply.Outcome) bool { return o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope })
+}
+
 func nearestCopyAbove(copies objectCopies, scope target.Key) *apply.Outcome {
 	above := lists.Filter(copies, func(o *apply.Outcome) bool { return o.Target.Contains(scope) })
 	if len(above) == 0 {

@@ -77,27 +77,26 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 	if c.action != updated && c.action != deleted {
 		return ""
 	}
-	for _, set := range sets {
-		if set.mayRead(c.old) && set.isEndangeredBy(c) {
-			return "the Applications of " + set.title() + " may depend on this object, so the change may edit or delete them, and any pools in them"
-		}
+	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(c.old) && set.isEndangeredBy(c) })
+	if len(endangered) == 0 {
+		return ""
 	}
-	return ""
+	return "the Applications of " + lists.JoinAtMost(lists.Map(endangered, poolSet.title), 3) +
+		" may depend on this object, so the change may edit or delete them, and any pools in them"
 }
 
 // hazardousChangeOfCopy compares each definition of an object that has several, and returns the first change
-// with a clusterSelectionHazard, or nil. If prod/ and staging/ both define the Placement sites, they can count as
-// one management cluster, whose Outcome shows only the first.
-func hazardousChangeOfCopy(o *apply.Outcome, sets []poolSet) *objectChange {
-	if len(o.RenderedInBase) < 2 || len(sets) == 0 {
+// with a clusterSelectionHazard, or nil. An Outcome shows only the first definition.
+func hazardousChangeOfCopy(head, base []target.DeliveredObject, sets []poolSet) *objectChange {
+	if len(base) < 2 || !slices.ContainsFunc(sets, func(set poolSet) bool { return set.mayRead(base[0].Object.Object) }) {
 		return nil
 	}
-	isMoved := func(head target.DeliveredObject) bool {
-		return !slices.ContainsFunc(o.RenderedInBase, func(old target.DeliveredObject) bool { return old.Unit == baseVersionOf(head.Unit) })
+	isMoved := func(o target.DeliveredObject) bool {
+		return !slices.ContainsFunc(base, func(old target.DeliveredObject) bool { return old.Unit == baseVersionOf(o.Unit) })
 	}
-	unpaired := slices.Clone(o.RenderedInHead)
-	for _, old := range o.RenderedInBase {
-		i := slices.IndexFunc(unpaired, func(head target.DeliveredObject) bool { return head.Unit == headVersionOf(old.Unit) })
+	unpaired := slices.Clone(head)
+	for _, old := range base {
+		i := slices.IndexFunc(unpaired, func(o target.DeliveredObject) bool { return o.Unit == headVersionOf(old.Unit) })
 		if i < 0 {
 			i = slices.IndexFunc(unpaired, isMoved)
 		}
@@ -107,7 +106,7 @@ func hazardousChangeOfCopy(o *apply.Outcome, sets []poolSet) *objectChange {
 			unpaired = slices.Delete(unpaired, i, i+1)
 		}
 		if c != nil && clusterSelectionHazard(c, sets) != "" {
-			c.copies = o.RenderedInHead
+			c.copies = head
 			return c
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
@@ -15,17 +14,21 @@ import (
 // takenNameChange returns the addition of an Application that may overwrite a generated one, or nil. Suppose that
 // a set's template has the name {{name}}-pools, and the change adds the Application edge-pools. Argo CD may then
 // sync the new source, and prune the pools of the cluster edge, before the set's controller restores its own.
-func takenNameChange(o *apply.Outcome, sets []poolSet) *objectChange {
-	// The controller of a set overwrites no Application that another set owns.
-	isWritten := func(rendered target.DeliveredObject) bool { return rendered.Unit.Kind != manifest.ApplicationSet.Kind }
-	if o.GroupKind != manifest.Application || !slices.ContainsFunc(o.RenderedInHead, isWritten) || slices.ContainsFunc(o.RenderedInBase, isWritten) {
+func takenNameChange(head, base []target.DeliveredObject, sets []poolSet) *objectChange {
+	if len(head) == 0 || head[0].GroupKind() != manifest.Application {
 		return nil
 	}
+	// The controller of a set overwrites no Application that another set owns.
+	isWritten := func(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
+	written := lists.Filter(head, isWritten)
+	if len(written) <= len(lists.Filter(base, isWritten)) {
+		return nil
+	}
+	app := written[len(written)-1].Object.Object
 	for _, set := range sets {
-		if mayBeSameNamespace(set.unit.Namespace, o.Namespace) && mayGenerateWithPools(set.unit, o.Name) {
+		if mayBeSameNamespace(set.unit.Namespace, app.Namespace) && mayGenerateWithPools(set.unit, app.Name) {
 			hazard := set.title() + " may generate an Application of this name, which the change would overwrite, and whose pools Argo CD may then prune"
-			written := lists.Filter(o.RenderedInHead, isWritten)
-			return &objectChange{action: created, new: written[0].Object.Object, copies: written, hazard: hazard}
+			return &objectChange{action: created, new: app, copies: written, hazard: hazard}
 		}
 	}
 	return nil

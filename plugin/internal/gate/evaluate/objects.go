@@ -79,7 +79,8 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
-	if c := cmp.Or(takenNameChange(o, relations.poolSets), hazardousChangeOfCopy(o, relations.poolSets)); c != nil && mgmt.Scope.Reports(c.object()) {
+	head, base := mgmt.Scope.Definitions(o)
+	if c := cmp.Or(takenNameChange(head, base, relations.poolSets), hazardousChangeOfCopy(head, base, relations.poolSets)); c != nil {
 		return c
 	}
 	object := syncplan.LastManifest(o)
