@@ -163,7 +163,7 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 		isDuplicated: p.isDuplicated,
 		isAmbiguous:  p.isAmbiguous,
 		outcomes:     map[model.Reference]*apply.Outcome{},
-		ownCopies:    map[model.Reference]objectCopies{},
+		otherCopies:  map[model.Reference]objectCopies{},
 		unreported:   map[model.Reference]bool{},
 	}
 	for _, copies := range p.relevantObjects(key) {
@@ -174,8 +174,8 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 
 		s.orderedOutcomes = append(s.orderedOutcomes, o)
 		s.outcomes[o.Reference] = o
-		if own := p.ownCopies(copies, key); len(own) > 1 {
-			s.ownCopies[o.Reference] = lists.Filter(own, isInSelectedUnit)
+		if others := p.copiesHiddenBy(o, copies, key); len(others) > 0 {
+			s.otherCopies[o.Reference] = others
 		}
 		belongsToOtherScope := p.keys.scopeOf(o.Target) != key
 		standsForSeveralCopies := isMerged(o)

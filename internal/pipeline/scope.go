@@ -33,8 +33,7 @@ type Scope struct {
 	affected map[model.Reference]bool
 	// newlyForced are the objects for which the change turns on force, and those that depend on one.
 	newlyForced map[model.Reference]bool
-	// ownCopies has the selected outcomes of each name that several of the scope's targets define. outcomes has only the first.
-	ownCopies map[model.Reference]objectCopies
+	otherCopies map[model.Reference]objectCopies
 	// unreported are the objects that the rules may read, but that get no verdict or finding here.
 	unreported map[model.Reference]bool
 	// isDuplicated has the names that several scopes define, like workers above.
@@ -56,18 +55,9 @@ func (s *Scope) Outcomes() []*apply.Outcome { return s.orderedOutcomes }
 // Outcome is what happens to one object, nil if it is on neither side.
 func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[ref] }
 
-// Definitions returns the manifests of an object that this scope reports, from all of its targets. If prod and test
-// both define a Placement but share no pool, they are one scope, whose Outcome is only that of prod.
-func (s *Scope) Definitions(o *apply.Outcome) (head, base []target.DeliveredObject) {
-	copies, hasSeveral := s.ownCopies[o.Reference]
-	if !hasSeveral && !s.unreported[o.Reference] {
-		return o.RenderedInHead, o.RenderedInBase
-	}
-	for _, own := range copies {
-		head, base = append(head, own.RenderedInHead...), append(base, own.RenderedInBase...)
-	}
-	return head, base
-}
+// OtherCopies lists what happens to the selected objects that Outcome hides. If prod and test both define a host but
+// share no pool, they are one scope, whose Outcome is only that of prod.
+func (s *Scope) OtherCopies(ref model.Reference) []*apply.Outcome { return s.otherCopies[ref] }
 
 // Dependencies are the references between the objects of both sides.
 func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }

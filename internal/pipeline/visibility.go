@@ -46,13 +46,15 @@ func (p *partition) ownCopy(copies objectCopies, scope target.Key) *apply.Outcom
 	return nil
 }
 
-// ownCopies is nil for a name that only one target defines. It leaves out the copies in a kustomization that only
-// repeats what Flux or Argo CD delivers.
-func (p *partition) ownCopies(copies objectCopies, scope target.Key) objectCopies {
-	if len(copies) < 2 {
+// copiesHiddenBy leaves out controllers, which are compared by themselves, and the copies in a kustomization that
+// only repeats what Flux or Argo CD delivers.
+func (p *partition) copiesHiddenBy(visible *apply.Outcome, copies objectCopies, scope target.Key) objectCopies {
+	if len(copies) < 2 || p.targets.controllerInstalledBy[copies.name()] != "" {
 		return nil
 	}
-	return lists.Filter(copies, func(o *apply.Outcome) bool { return o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope })
+	return lists.Filter(copies, func(o *apply.Outcome) bool {
+		return o != visible && o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope && isInSelectedUnit(o)
+	})
 }
 
 func nearestCopyAbove(copies objectCopies, scope target.Key) *apply.Outcome {

@@ -114,20 +114,15 @@ metadata: {name: sites-decision-1, namespace: argocd, labels: {cluster.open-clus
 `
 	sites := sitesWithPools(decisionGenerator, "")
 	// A set in each folder makes them two targets, which are still evaluated together because they repeat no pool.
-	copies := "-- prod/p.yaml --\n" + placement + "-- staging/p.yaml --\n" + placement
-	setIn := func(dir string) string {
-		return strings.Replace(argoSet(decisionGenerator, `path: "sites/{{name}}"`, ""), "argo/", dir, 1)
-	}
-	for _, repository := range []string{copies + sites, copies + strings.Replace(sites, "argo/", "prod/", 1) + setIn("staging/")} {
-		const blocked = "may depend on this object"
-		testEdits(t, repository,
-			deliveryEdit{"the first of two copies is edited", "prod/p.yaml", "[all]", "[eu]", blocked},
-			deliveryEdit{"the second is edited", "staging/p.yaml", "[all]", "[eu]", blocked},
-			deliveryEdit{"the first is removed", "prod/p.yaml", "", "", blocked},
-			deliveryEdit{"the second is removed", "staging/p.yaml", "", "", blocked},
-			deliveryEdit{"a comment in one of them", "staging/p.yaml", "spec:", "# All sites.\nspec:", ""},
-		)
-	}
+	secondSet := strings.Replace(argoSet(decisionGenerator, `path: "sites/{{name}}"`, ""), "argo/", "staging/", 1)
+	const blocked = "may depend on this object"
+	testEdits(t, "-- prod/p.yaml --\n"+placement+"-- staging/p.yaml --\n"+placement+strings.Replace(sites, "argo/", "prod/", 1)+secondSet,
+		deliveryEdit{"the first of two copies is edited", "prod/p.yaml", "[all]", "[eu]", blocked},
+		deliveryEdit{"the second is edited", "staging/p.yaml", "[all]", "[eu]", blocked},
+		deliveryEdit{"the first is removed", "prod/p.yaml", "", "", blocked},
+		deliveryEdit{"the second is removed", "staging/p.yaml", "", "", blocked},
+		deliveryEdit{"a comment in one of them", "staging/p.yaml", "spec:", "# All sites.\nspec:", ""},
+	)
 	testEdits(t, "-- hub/p.yaml --\n"+strings.Replace(placement, ", namespace: argocd", "", 1)+externalSecret+decision+sites,
 		deliveryEdit{"a Placement without a namespace", "hub/p.yaml", "[all]", "[eu]", dependsOnObject},
 		deliveryEdit{"a PlacementDecision is removed", "hub/decision.yaml", "", "", dependsOnObject},

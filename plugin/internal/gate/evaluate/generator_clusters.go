@@ -85,34 +85,6 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 		" may depend on this object, so the change may edit or delete them, and any pools in them"
 }
 
-// hazardousChangeOfCopy compares each definition of an object that has several, and returns the first change
-// with a clusterSelectionHazard, or nil. An Outcome shows only the first definition.
-func hazardousChangeOfCopy(head, base []target.DeliveredObject, sets []poolSet) *objectChange {
-	if len(base) < 2 || !slices.ContainsFunc(sets, func(set poolSet) bool { return set.mayRead(base[0].Object.Object) }) {
-		return nil
-	}
-	isMoved := func(o target.DeliveredObject) bool {
-		return !slices.ContainsFunc(base, func(old target.DeliveredObject) bool { return old.Unit == baseVersionOf(o.Unit) })
-	}
-	unpaired := slices.Clone(head)
-	for _, old := range base {
-		i := slices.IndexFunc(unpaired, func(o target.DeliveredObject) bool { return o.Unit == headVersionOf(old.Unit) })
-		if i < 0 {
-			i = slices.IndexFunc(unpaired, isMoved)
-		}
-		c := &objectChange{action: deleted, old: old.Object.Object}
-		if i >= 0 {
-			c = compareObjects(old.Object.Object, unpaired[i].Object.Object, "")
-			unpaired = slices.Delete(unpaired, i, i+1)
-		}
-		if c != nil && clusterSelectionHazard(c, sets) != "" {
-			c.copies = head
-			return c
-		}
-	}
-	return nil
-}
-
 // isEndangeredBy judges the edit or deletion of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
 	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(headVersionOf(s.unit))

@@ -4,35 +4,37 @@ import (
 	"path"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // takenNameChange returns the addition of an Application that may overwrite a generated one, or nil. Suppose that
 // a set's template has the name {{name}}-pools, and the change adds the Application edge-pools. Argo CD may then
 // sync the new source, and prune the pools of the cluster edge, before the set's controller restores its own.
-func takenNameChange(head, base []target.DeliveredObject, sets []poolSet) *objectChange {
-	if len(head) == 0 || head[0].GroupKind() != manifest.Application {
+func takenNameChange(o *apply.Outcome, sets []poolSet) *objectChange {
+	if o.GroupKind != manifest.Application || slices.ContainsFunc(o.RenderedInBase, isWritten) {
 		return nil
 	}
 	// The controller of a set overwrites no Application that another set owns.
-	isWritten := func(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
-	written := lists.Filter(head, isWritten)
-	if len(written) <= len(lists.Filter(base, isWritten)) {
+	written := slices.IndexFunc(o.RenderedInHead, isWritten)
+	if written < 0 {
 		return nil
 	}
-	app := written[len(written)-1].Object.Object
+	app := o.RenderedInHead[written].Object.Object
 	for _, set := range sets {
 		if mayBeSameNamespace(set.unit.Namespace, app.Namespace) && mayGenerateWithPools(set.unit, app.Name) {
 			hazard := set.title() + " may generate an Application of this name, which the change would overwrite, and whose pools Argo CD may then prune"
-			return &objectChange{action: created, new: app, copies: written, hazard: hazard}
+			return &objectChange{action: created, new: app, hazard: hazard}
 		}
 	}
 	return nil
 }
+
+// isWritten is false for an Application that a set generates.
+func isWritten(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
 
 // mayGenerateWithPools is false for an Application that the change takes out of the set, whose pools get verdicts.
 func mayGenerateWithPools(set *target.Unit, name string) bool {

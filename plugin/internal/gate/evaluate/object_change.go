@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
 // objectChange is a changed object, with the facts that decide whether it passes the gate. compareObjects
@@ -17,8 +17,8 @@ type objectChange struct {
 	// old is nil if the object is created, and new if it is deleted.
 	old, new *model.Object
 	fields   []field
-	// copies, if set, are the definitions in the head that an approval covers. Otherwise it covers the first.
-	copies []target.DeliveredObject
+	// otherCopy is set if the rules see another definition of the object; see object_copies.go.
+	otherCopy *apply.Outcome
 	// hiddenChange, if set, says why the object may change although its manifests do not show it,
 	// as when it gets another encrypted value.
 	hiddenChange string

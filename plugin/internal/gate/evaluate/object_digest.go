@@ -5,8 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -17,16 +16,10 @@ import (
 // a preflight in the cluster agree, and on no value of a Secret.
 func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string {
 	ref := c.object().Reference()
-	if len(c.copies) > 0 {
-		contents := lists.Map(c.copies, func(o target.DeliveredObject) string {
-			return r.mask(o.PublicContent() + manifest.Canonical(o.Find("metadata", "labels")))
-		})
-		return manifest.Hash(append([]string{ref.Group, ref.Kind, ref.Namespace, ref.Name}, contents...)...)
-	}
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
 	}
-	written := asWritten(mgmt, c.new)
+	written, inputDigests := asWritten(mgmt, c)
 	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
 	var metadata []string
 	for _, section := range []string{"labels", "annotations"} {
@@ -37,7 +30,6 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 		}
 	}
 	parts = append(parts, lists.SortedUnique(metadata)...)
-	_, inputDigests := mgmt.Scope.AsRendered(ref)
 	for _, path := range slices.Sorted(maps.Keys(inputDigests)) {
 		parts = append(parts, path, inputDigests[path])
 	}
@@ -48,7 +40,8 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 // a unit, whereas a cluster, and Argo CD in a Job, give only the object.
 func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 	if !c.losesLastPool() {
-		return render.ApprovalDigestOfSpec(asWritten(mgmt, c.new))
+		written, _ := asWritten(mgmt, c)
+		return render.ApprovalDigestOfSpec(written)
 	}
 	// This is baseApprovalDigest. The digest of a wrapper without pools has only its identity.
 	id := render.ID{Kind: c.new.Kind, Namespace: c.new.Namespace, Name: c.new.Name}
@@ -56,13 +49,15 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 	return manifest.Hash(render.ApprovalDigestOfSpec(&render.Object{Object: c.old}), withoutPools)
 }
 
-// asWritten returns a desired object without what the API server adds to it.
-func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
-	ref := desired.Reference()
-	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
-		written := *o.RenderedInHead[0].Object
+// asWritten returns a desired object without what the API server adds to it, and digests for its unreadable fields.
+func asWritten(mgmt management.Cluster, c *objectChange) (*render.Object, map[string]string) {
+	ref := c.new.Reference()
+	if o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(ref)); o != nil && len(o.RenderedInHead) > 0 {
+		// An ApplicationSet may generate another Application of this name.
+		rendered := o.RenderedInHead[max(0, slices.IndexFunc(o.RenderedInHead, isWritten))]
+		written := *rendered.Object
 		written.Object = manifest.AsKustomizeReads(written.Object)
-		return &written
+		return &written, pipeline.UnreadableFieldDigests(rendered)
 	}
-	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(management.Find(ref, mgmt.Written), desired))}
+	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(management.Find(ref, mgmt.Written), c.new))}, nil
 }

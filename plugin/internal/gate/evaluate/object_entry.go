@@ -30,7 +30,7 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.Folder, Position: c.position(), object: o}
-	out.managementCluster = mgmt.Change.ClusterName(mgmt.Scope.Outcome(o.Reference()))
+	out.managementCluster = mgmt.Change.ClusterName(cmp.Or(c.otherCopy, mgmt.Scope.Outcome(o.Reference())))
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
 	}
@@ -51,7 +51,7 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, entry Change) *neededApproval {
 	o := c.object()
 	needed := &neededApproval{
-		coveredBy: r.requestOfDeliveringUnit(mgmt, o),
+		coveredBy: r.requestOfDeliveringUnit(mgmt, c),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
 			Target:  mgmt.Scope.Folder, // A management cluster is named by its folder in the repository.
@@ -179,8 +179,8 @@ func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, clas
 
 // requestOfDeliveringUnit names the HelmRelease, Kustomization or Application that applies an object, if any.
 // An earlier run that could not render it may have had it approved as a whole, which also covers the object.
-func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, object *model.Object) []approvalRequest {
-	o := mgmt.Scope.Outcome(object.Reference())
+func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, c *objectChange) []approvalRequest {
+	o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(c.object().Reference()))
 	if o == nil {
 		return nil
 	}

@@ -41,6 +41,7 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 
 	var out []Change
 	for i, evaluated := range mgmtResults {
+		var entries []Change
 		refused := refusedObjects(evaluated.Findings)
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()] && !evaluated.admitted[c.object().Reference()]
@@ -52,8 +53,13 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 			if isUnrelatedToMachines && comparesWithCluster {
 				continue // unrelated objects are not read from a cluster, so they all look new
 			}
-			out = append(out, entry)
+			entries = append(entries, entry)
 		}
+		for _, c := range changedOtherCopies(evaluated.mgmt, relations, withoutOutput) {
+			examiner.fillInFacts(c, evaluated)
+			entries = withOtherCopy(entries, reporter.toChange(c, evaluated))
+		}
+		out = append(out, entries...)
 	}
 	return out
 }
@@ -79,12 +85,14 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
-	head, base := mgmt.Scope.Definitions(o)
-	if c := cmp.Or(takenNameChange(head, base, relations.poolSets), hazardousChangeOfCopy(head, base, relations.poolSets)); c != nil {
+	object := syncplan.LastManifest(o)
+	if object == nil || !isOtherCopy(mgmt, o) && !mgmt.Scope.Reports(object) {
+		return nil
+	}
+	if c := takenNameChange(o, relations.poolSets); c != nil {
 		return c
 	}
-	object := syncplan.LastManifest(o)
-	if !o.Changes() || object == nil || !mgmt.Scope.Reports(object) {
+	if !o.Changes() {
 		return nil
 	}
 	if withoutOutput.ExplainsAbsence(o) {
@@ -114,6 +122,9 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	old := cmp.Or(mgmt.FindInBase(o.Reference), syncplan.First(o.Old))
 	changed := mgmt.FindInDesired(o.Reference)
+	if isOtherCopy(mgmt, o) {
+		old, changed = syncplan.First(o.Old), syncplan.First(o.Desired)
+	}
 	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
 	if syncplan.MayDelete(o) && !reinstalls {
