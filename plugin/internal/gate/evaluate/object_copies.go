@@ -1,10 +1,7 @@
 package evaluate
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
@@ -33,19 +30,11 @@ func isOtherCopy(mgmt management.Cluster, o *apply.Outcome) bool {
 	return o != mgmt.Scope.Outcome(o.Reference)
 }
 
-// withOtherCopy adds the entry for such a further definition, if it fails the gate. An object has only one approval,
-// so if it needs one already, that is extended to this definition.
-func withOtherCopy(entries []Change, other Change) []Change {
-	if other.needed == nil {
-		return entries
+// targetOf names the management cluster of a change in reports and approvals. A further definition is named by its
+// own folder, so that it gets an approval of its own.
+func targetOf(mgmt management.Cluster, c *objectChange) string {
+	if c.otherCopy != nil {
+		return c.otherCopy.Target.String()
 	}
-	i := slices.IndexFunc(entries, func(e Change) bool { return e.needed != nil && e.object.Reference() == other.object.Reference() })
-	if i < 0 {
-		return append(entries, other)
-	}
-	request := entries[i].needed.request
-	request.Digest = manifest.Hash(request.Digest, other.needed.request.Digest)
-	request.Message += "; in " + other.File + ", " + other.Reason
-	entries[i].needed = &neededApproval{request: request, formerFile: entries[i].needed.formerFile}
-	return entries
+	return mgmt.Scope.Folder
 }

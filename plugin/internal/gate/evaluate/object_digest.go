@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -34,6 +35,18 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 		parts = append(parts, path, inputDigests[path])
 	}
 	return manifest.Hash(lists.Map(parts, r.mask)...)
+}
+
+// otherDefinitions returns the public content of the further manifests, if one target defines an object in several ways.
+func (r objectReporter) otherDefinitions(mgmt management.Cluster, c *objectChange) []string {
+	o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(c.object().Reference()))
+	if o == nil || c.action == deleted {
+		return nil
+	}
+	contents := lists.Distinct(lists.Map(lists.Filter(o.RenderedInHead, isWritten), func(rendered target.DeliveredObject) string {
+		return r.mask(rendered.PublicContent() + manifest.Canonical(rendered.Find("metadata", "labels")))
+	}))
+	return contents[min(1, len(contents)):]
 }
 
 // digestAsUnit returns the digest under which git approves the edit of a ManifestWork or the like. There it is

@@ -29,7 +29,7 @@ type objectReporter struct {
 func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.Folder, Position: c.position(), object: o}
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: targetOf(mgmt, c), Position: c.position(), object: o}
 	out.managementCluster = mgmt.Change.ClusterName(cmp.Or(c.otherCopy, mgmt.Scope.Outcome(o.Reference())))
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
@@ -54,7 +54,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		coveredBy: r.requestOfDeliveringUnit(mgmt, c),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
-			Target:  mgmt.Scope.Folder, // A management cluster is named by its folder in the repository.
+			Target:  entry.Target, // A management cluster is named by its folder in the repository.
 			Message: entry.Title() + ": " + entry.Reason,
 			Note:    entry.Reason,
 			How:     c.advice(),
@@ -65,6 +65,10 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	if len(c.stillUsedBy) > 0 {
 		needed.formerFile = c.namePosition().File
 	}
+	if others := r.otherDefinitions(mgmt, c); len(others) > 0 {
+		needed.formerDigests = []string{needed.request.Digest}
+		needed.request.Digest = manifest.Hash(append(others, needed.request.Digest)...)
+	}
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
 		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
@@ -73,8 +77,8 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
 	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
-	if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) {
-		needed.request.Folder = mgmt.Scope.Folder
+	if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) || c.otherCopy != nil {
+		needed.request.Folder = entry.Target
 	}
 	if c.new != nil {
 		needed.annotation, _ = c.new.Annotation(gate.AllowAnnotation)

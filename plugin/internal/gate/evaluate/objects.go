@@ -41,7 +41,6 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 
 	var out []Change
 	for i, evaluated := range mgmtResults {
-		var entries []Change
 		refused := refusedObjects(evaluated.Findings)
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()] && !evaluated.admitted[c.object().Reference()]
@@ -53,13 +52,15 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 			if isUnrelatedToMachines && comparesWithCluster {
 				continue // unrelated objects are not read from a cluster, so they all look new
 			}
-			entries = append(entries, entry)
+			out = append(out, entry)
 		}
 		for _, c := range changedOtherCopies(evaluated.mgmt, relations, withoutOutput) {
 			examiner.fillInFacts(c, evaluated)
-			entries = withOtherCopy(entries, reporter.toChange(c, evaluated))
+			// The rules have not read this definition, so an entry that passes would claim too much.
+			if entry := reporter.toChange(c, evaluated); entry.Disposition == Unaccounted || entry.Disposition == NotCovered {
+				out = append(out, entry)
+			}
 		}
-		out = append(out, entries...)
 	}
 	return out
 }
