@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -37,4 +38,13 @@ func targetOf(mgmt management.Cluster, c *objectChange) string {
 		return c.otherCopy.Target.String()
 	}
 	return mgmt.Scope.Folder
+}
+
+// targetOfFirstCopy returns "" unless an object has further definitions. The first then needs a target in its
+// approval too, since an empty target matches every management cluster.
+func targetOfFirstCopy(mgmt management.Cluster, ref model.Reference) string {
+	if len(mgmt.Scope.OtherCopies(ref)) == 0 {
+		return ""
+	}
+	return mgmt.Scope.Outcome(ref).Target.String()
 }

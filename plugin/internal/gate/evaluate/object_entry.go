@@ -54,7 +54,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		coveredBy: r.requestOfDeliveringUnit(mgmt, c),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
-			Target:  entry.Target, // A management cluster is named by its folder in the repository.
+			Target:  cmp.Or(entry.Target, targetOfFirstCopy(mgmt, o.Reference())), // A management cluster is named by its folder in the repository.
 			Message: entry.Title() + ": " + entry.Reason,
 			Note:    entry.Reason,
 			How:     c.advice(),
