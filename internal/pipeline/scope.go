@@ -57,7 +57,21 @@ func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[
 
 // OtherCopies lists what happens to the selected objects that Outcome hides. If prod and test both define a host but
 // share no pool, they are one scope, whose Outcome is only that of prod.
-func (s *Scope) OtherCopies(ref model.Reference) []*apply.Outcome { return s.otherCopies[ref] }
+func (s *Scope) OtherCopies(ref model.Reference) []*apply.Outcome {
+	return lists.Filter(s.otherCopies[ref], isInSelectedUnit)
+}
+
+// CopyName names the management cluster of an outcome, so that no two copies of an object share an approval. It
+// does not depend on what the user selects. Only the first copy is named by Folder, as in earlier releases.
+func (s *Scope) CopyName(o *apply.Outcome) string {
+	switch {
+	case o == nil || len(s.otherCopies[o.Reference]) == 0, o == s.outcomes[o.Reference] && s.Folder != "":
+		return s.Folder
+	case o.Target.String() == s.Folder:
+		return o.Target.ExplicitName()
+	}
+	return o.Target.String()
+}
 
 // Dependencies are the references between the objects of both sides.
 func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }

@@ -53,7 +53,7 @@ func (p *partition) copiesHiddenBy(visible *apply.Outcome, copies objectCopies, 
 		return nil
 	}
 	return lists.Filter(copies, func(o *apply.Outcome) bool {
-		return o != visible && o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope && isInSelectedUnit(o)
+		return o != visible && o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope
 	})
 }
 

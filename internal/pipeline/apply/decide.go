@@ -104,6 +104,11 @@ func (options Options) decideUpdate(o *Outcome) {
 		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))
 		o.escalate(options.effectOfHandover(base, o.RenderedInHead))
 	}
+	for _, dropped := range o.Dropped {
+		if removal := options.effectOfRemoval(dropped.Unit, dropped.Object.Object); removal.action.mayDelete() {
+			o.escalate(effect{MayDelete, removal.why})
+		}
+	}
 }
 
 // keepOldValues undoes those differences of the desired manifest that are not applied, or may not be real.

@@ -1,6 +1,7 @@
 package target
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -59,13 +60,7 @@ func (l *layout) foldersWithPoolsAndController() []string {
 		}
 	}
 
-	hasPools := map[string]bool{}
-	for folder := range l.foldersWithPools() {
-		for dir := range revision.Ancestors(folder) {
-			hasPools[dir] = true
-		}
-	}
-
+	hasPools := withAncestors(l.foldersWithPools())
 	var folders []string
 	for _, units := range installers {
 		candidates := lists.SortedUnique(distinguishingFolders(units))
@@ -75,6 +70,28 @@ func (l *layout) foldersWithPoolsAndController() []string {
 		}
 	}
 	return folders
+}
+
+func withAncestors(folders map[string]bool) map[string]bool {
+	all := map[string]bool{}
+	for folder := range folders {
+		for dir := range revision.Ancestors(folder) {
+			all[dir] = true
+		}
+	}
+	return all
+}
+
+// foldersWithSameHosts lists the folders that repeat a host, or the cluster of a product such as Rancher.
+func (l *layout) foldersWithSameHosts() []string {
+	definers := map[nameAtDestination][]*Unit{}
+	for object := range objectsOf(l.units) {
+		if gk := object.GroupKind(); kinds.IsHost(gk) || kinds.RoleOf(gk) == kinds.Product {
+			name := nameAtDestination{object.Reference(), object.Unit.Destination}
+			definers[name] = append(definers[name], object.Unit)
+		}
+	}
+	return lists.FlatMap(slices.Collect(maps.Values(definers)), distinguishingFolders)
 }
 
 // foldersWithPools has the folders of the units that deliver pools or clusters.

@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strings"
@@ -38,6 +39,7 @@ func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
 	findHidden(c.Base, c.Head)
 
 	c.collectEntries()
+	c.markDroppedDefinitions()
 	c.markListings()
 	return c
 }
@@ -51,6 +53,12 @@ type Key struct {
 }
 
 func (k Key) String() string { return strings.TrimSpace(k.Folder + " " + k.Destination) }
+
+// ExplicitName is like String, but also names the controller's own cluster, as Argo CD does.
+func (k Key) ExplicitName() string {
+	k.Destination = cmp.Or(k.Destination, "in-cluster")
+	return k.String()
+}
 
 // Contains reports whether other is k or an environment inside it.
 func (k Key) Contains(other Key) bool {
@@ -120,6 +128,8 @@ type Entry struct {
 	model.Reference
 	Target                         Key
 	RenderedInHead, RenderedInBase []DeliveredObject
+	// Dropped are the definitions of the base that a folder loses while others keep theirs; see dropped.go.
+	Dropped []DeliveredObject
 	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
 	UndeliveredManifest *render.Object
 	// CopyOf is set if only a listing has this entry. It is the entry of the object that is really delivered.
@@ -131,7 +141,7 @@ type Comparison struct {
 	Head, Base []*Unit
 	Entries    []*Entry
 
-	// splitFrom maps each folder that is a target only because of a removal to the environment around it.
+	// splitFrom maps each folder that reports do not name as a target to the environment around it.
 	splitFrom map[string]string
 }
 

@@ -19,6 +19,8 @@ type objectChange struct {
 	fields   []field
 	// otherCopy is set if the rules see another definition of the object; see object_copies.go.
 	otherCopy *apply.Outcome
+	// unreadDefinition is set if the rules miss an edit of the object's data; see object_definitions.go.
+	unreadDefinition *model.Object
 	// hiddenChange, if set, says why the object may change although its manifests do not show it,
 	// as when it gets another encrypted value.
 	hiddenChange string

@@ -1,7 +1,8 @@
 package evaluate
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -31,20 +32,7 @@ func isOtherCopy(mgmt management.Cluster, o *apply.Outcome) bool {
 	return o != mgmt.Scope.Outcome(o.Reference)
 }
 
-// targetOf names the management cluster of a change in reports and approvals. A further definition is named by its
-// own folder, so that it gets an approval of its own.
-func targetOf(mgmt management.Cluster, c *objectChange) string {
-	if c.otherCopy != nil {
-		return c.otherCopy.Target.String()
-	}
-	return mgmt.Scope.Folder
-}
-
-// targetOfFirstCopy returns "" unless an object has further definitions. The first then needs a target in its
-// approval too, since an empty target matches every management cluster.
-func targetOfFirstCopy(mgmt management.Cluster, ref model.Reference) string {
-	if len(mgmt.Scope.OtherCopies(ref)) == 0 {
-		return ""
-	}
-	return mgmt.Scope.Outcome(ref).Target.String()
+// outcomeOf returns nil for plain manifests, which no unit delivers.
+func outcomeOf(mgmt management.Cluster, c *objectChange) *apply.Outcome {
+	return cmp.Or(c.otherCopy, mgmt.Scope.Outcome(c.object().Reference()))
 }

@@ -37,13 +37,13 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 	return manifest.Hash(lists.Map(parts, r.mask)...)
 }
 
-// otherDefinitions returns the public content of the further manifests, if one target defines an object in several ways.
+// otherDefinitions returns the public content of the further manifests, if the change edits several in one target.
 func (r objectReporter) otherDefinitions(mgmt management.Cluster, c *objectChange) []string {
-	o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(c.object().Reference()))
+	o := outcomeOf(mgmt, c)
 	if o == nil || c.action == deleted {
 		return nil
 	}
-	contents := lists.Distinct(lists.Map(lists.Filter(o.RenderedInHead, isWritten), func(rendered target.DeliveredObject) string {
+	contents := lists.Distinct(lists.Map(editedDefinitions(o), func(rendered target.DeliveredObject) string {
 		return r.mask(rendered.PublicContent() + manifest.Canonical(rendered.Find("metadata", "labels")))
 	}))
 	return contents[min(1, len(contents)):]
@@ -65,9 +65,8 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 // asWritten returns a desired object without what the API server adds to it, and digests for its unreadable fields.
 func asWritten(mgmt management.Cluster, c *objectChange) (*render.Object, map[string]string) {
 	ref := c.new.Reference()
-	if o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(ref)); o != nil && len(o.RenderedInHead) > 0 {
-		// An ApplicationSet may generate another Application of this name.
-		rendered := o.RenderedInHead[max(0, slices.IndexFunc(o.RenderedInHead, isWritten))]
+	if o := outcomeOf(mgmt, c); o != nil && len(o.RenderedInHead) > 0 {
+		rendered := append(editedDefinitions(o), o.RenderedInHead[0])[0]
 		written := *rendered.Object
 		written.Object = manifest.AsKustomizeReads(written.Object)
 		return &written, pipeline.UnreadableFieldDigests(rendered)

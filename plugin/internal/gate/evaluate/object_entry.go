@@ -29,8 +29,8 @@ type objectReporter struct {
 func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: targetOf(mgmt, c), Position: c.position(), object: o}
-	out.managementCluster = mgmt.Change.ClusterName(cmp.Or(c.otherCopy, mgmt.Scope.Outcome(o.Reference())))
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.CopyName(outcomeOf(mgmt, c)), Position: c.position(), object: o}
+	out.managementCluster = mgmt.Change.ClusterName(outcomeOf(mgmt, c))
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
 	}
@@ -54,7 +54,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		coveredBy: r.requestOfDeliveringUnit(mgmt, c),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
-			Target:  cmp.Or(entry.Target, targetOfFirstCopy(mgmt, o.Reference())), // A management cluster is named by its folder in the repository.
+			Target:  entry.Target, // A management cluster is named by its folder in the repository.
 			Message: entry.Title() + ": " + entry.Reason,
 			Note:    entry.Reason,
 			How:     c.advice(),
@@ -66,7 +66,6 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		needed.formerFile = c.namePosition().File
 	}
 	if others := r.otherDefinitions(mgmt, c); len(others) > 0 {
-		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = manifest.Hash(append(others, needed.request.Digest)...)
 	}
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
@@ -77,8 +76,11 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
 	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
-	if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) || c.otherCopy != nil {
+	if c.otherCopy != nil {
 		needed.request.Folder = entry.Target
+		needed.request.Message = entry.Title() + " in " + entry.Target + ": " + entry.Reason // Both copies may come from one file.
+	} else if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) {
+		needed.request.Folder = mgmt.Scope.Folder
 	}
 	if c.new != nil {
 		needed.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
@@ -100,7 +102,7 @@ func (c *objectChange) advice() string {
 		}
 		return restore + ", or change the references to it in the same commit"
 	}
-	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools()
+	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools() && c.unreadDefinition == nil
 	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
 		return "use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo
 	}
@@ -122,6 +124,9 @@ func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
 
 // position returns where the first changed field that may matter is, or else the object's name.
 func (c *objectChange) position() model.Position {
+	if o := c.unreadDefinition; o != nil {
+		return o.At(o.Get("metadata", "name"))
+	}
 	for _, f := range c.fields {
 		if c.mayHaveEffect(f) && !c.isHarmlessField(f) {
 			return c.new.At(f.new)
@@ -184,7 +189,7 @@ func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, clas
 // requestOfDeliveringUnit names the HelmRelease, Kustomization or Application that applies an object, if any.
 // An earlier run that could not render it may have had it approved as a whole, which also covers the object.
 func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, c *objectChange) []approvalRequest {
-	o := cmp.Or(c.otherCopy, mgmt.Scope.Outcome(c.object().Reference()))
+	o := outcomeOf(mgmt, c)
 	if o == nil {
 		return nil
 	}

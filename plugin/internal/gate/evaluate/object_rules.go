@@ -137,6 +137,8 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return c.plainClusterUpdate()
 	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.mayEndPause):
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"
+	case c.unreadDefinition != nil && c.relation == configuresNodes:
+		return Unaccounted, c.whyRelated + ", but several manifests define it, so it is unknown which pools this edit rolls"
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
 	case !c.mayChangeInvisibly() && c.isHarmless():

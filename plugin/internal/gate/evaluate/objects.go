@@ -129,6 +129,9 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
 	if syncplan.MayDelete(o) && !reinstalls {
+		if len(o.Dropped) > 0 {
+			old = o.Dropped[0].Object.Object
+		}
 		return &objectChange{action: deleted, old: old}
 	}
 	if changed == nil {
@@ -137,12 +140,16 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
 		return &objectChange{action: kept, old: old, new: changed} // no longer applied, but not pruned
 	}
-	return compareObjects(old, changed, cmp.Or(o.WhyMayChange.String(), whyAmbiguous(o)))
+	c := compareObjects(old, changed, cmp.Or(o.WhyMayChange.String(), whyAmbiguous(o)))
+	if c != nil {
+		c.unreadDefinition = unreadDefinition(o)
+	}
+	return c
 }
 
 // whyAmbiguous is set if an object has several differing definitions. The rules read only the first.
 func whyAmbiguous(o *apply.Outcome) string {
-	if o.Action == apply.Update && syncplan.DefinedDifferently(o.Desired) {
+	if o.Action == apply.Update && syncplan.DefinedDifferently(o.Desired) || unreadDefinition(o) != nil {
 		return "the object is defined several times with different content"
 	}
 	return ""

@@ -86,7 +86,7 @@ func (x *subjectIndex) isIn(o target.DeliveredObject, managementCluster string) 
 	folder := o.Unit.Environment
 	withDestination := target.Key{Folder: folder, Destination: o.Unit.Destination}.String()
 	switch {
-	case managementCluster == withDestination:
+	case managementCluster == withDestination, managementCluster == o.Unit.Target.ExplicitName():
 		return true
 	case managementCluster == "":
 		return !x.change.Scopes[0].Ambiguous(o.Reference())
