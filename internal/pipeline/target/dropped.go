@@ -2,7 +2,9 @@ package target
 
 import (
 	"slices"
-	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // markDroppedDefinitions finds the folders without a controller that stop defining an object which others keep:
@@ -13,19 +15,17 @@ import (
 //
 // Nothing proves that these folders are one cluster, so whoever applies staging may delete the ConfigMap.
 func (c *Comparison) markDroppedDefinitions() {
-	foldersWithPools := sync.OnceValue(func() map[string]bool {
-		return withAncestors((&layout{units: DeliveredUnits(c.Head)}).foldersWithPools())
-	})
 	for _, e := range c.Entries {
-		if len(e.RenderedInHead) == 0 || len(e.RenderedInBase) < 2 || !e.onlyLosesPlainDefinitions() {
+		if !e.onlyLosesPlainDefinitions() {
 			continue
 		}
+		mayNeedIt := c.foldersThatMayNeed(e)
 		for _, base := range e.RenderedInBase {
-			mayShareCluster := func(head DeliveredObject) bool {
+			replacesIt := func(head DeliveredObject) bool {
 				own, other := base.Unit.ManagementClusterPath, head.Unit.ManagementClusterPath
-				return outermostFolderWithout(other, own) == "" || !foldersWithPools()[outermostFolderWithout(own, other)]
+				return outermostFolderWithout(other, own) == "" || !mayNeedIt[outermostFolderWithout(own, other)]
 			}
-			if !slices.ContainsFunc(e.RenderedInHead, mayShareCluster) {
+			if !slices.ContainsFunc(e.RenderedInHead, replacesIt) {
 				e.Dropped = append(e.Dropped, base)
 			}
 		}
@@ -39,5 +39,18 @@ func (e *Entry) onlyLosesPlainDefinitions() bool {
 			return base.Unit.ManagementClusterPath == head.Unit.ManagementClusterPath
 		})
 	}
-	return !slices.ContainsFunc(e.RenderedInBase, hasController) && !slices.ContainsFunc(e.RenderedInHead, isInNewFolder)
+	keepsOnlySome := len(e.RenderedInHead) > 0 && len(e.RenderedInHead) < len(e.RenderedInBase)
+	return keepsOnlySome && !slices.ContainsFunc(e.RenderedInBase, hasController) && !slices.ContainsFunc(e.RenderedInHead, isInNewFolder)
+}
+
+// foldersThatMayNeed has the folders with a pool or cluster, which must name the object if it is a ConfigMap or Secret.
+func (c *Comparison) foldersThatMayNeed(e *Entry) map[string]bool {
+	isUsedByName := e.GroupKind == manifest.ConfigMap || e.GroupKind == manifest.Secret
+	folders := map[string]bool{}
+	for o := range objectsOf(DeliveredUnits(c.Head)) {
+		if kinds.HasVerdict(o.GroupKind()) && (!isUsedByName || slices.Contains(manifest.References(o.Object.Object), e.Reference)) {
+			folders[o.Unit.ManagementClusterPath] = true
+		}
+	}
+	return withAncestors(folders)
 }

@@ -29,11 +29,10 @@ func (c *Comparison) assignTargets() {
 			environments[folder] = true
 		}
 	}
-	// These rules come last, as they only concern folders that the others leave in one environment.
-	// Stored approvals name that environment, so splitFrom keeps it to report the folders under.
+	// This rule comes last, as it only concerns folders that the others leave in one environment.
+	// Its folders are separate only for this change, so splitFrom keeps the environment to report them under.
 	c.splitFrom = map[string]string{}
-	repeatingHosts := lists.Filter(base.foldersWithSameHosts(), func(folder string) bool { return !environments[folder] })
-	for _, folder := range append(foldersThatKeepARemovedUnit(head, base, environments), repeatingHosts...) {
+	for _, folder := range foldersThatKeepARemovedUnit(head, base, environments) {
 		c.splitFrom[folder] = innermost(environments, folder)
 	}
 	for folder := range c.splitFrom {

@@ -1,7 +1,6 @@
 package target
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -80,18 +79,6 @@ func withAncestors(folders map[string]bool) map[string]bool {
 		}
 	}
 	return all
-}
-
-// foldersWithSameHosts lists the folders that repeat a host, or the cluster of a product such as Rancher.
-func (l *layout) foldersWithSameHosts() []string {
-	definers := map[nameAtDestination][]*Unit{}
-	for object := range objectsOf(l.units) {
-		if gk := object.GroupKind(); kinds.IsHost(gk) || kinds.RoleOf(gk) == kinds.Product {
-			name := nameAtDestination{object.Reference(), object.Unit.Destination}
-			definers[name] = append(definers[name], object.Unit)
-		}
-	}
-	return lists.FlatMap(slices.Collect(maps.Values(definers)), distinguishingFolders)
 }
 
 // foldersWithPools has the folders of the units that deliver pools or clusters.

@@ -141,7 +141,7 @@ type Comparison struct {
 	Head, Base []*Unit
 	Entries    []*Entry
 
-	// splitFrom maps each folder that reports do not name as a target to the environment around it.
+	// splitFrom maps each folder that is a target only because of a removal to the environment around it.
 	splitFrom map[string]string
 }
 

@@ -37,15 +37,19 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 	return manifest.Hash(lists.Map(parts, r.mask)...)
 }
 
-// otherDefinitions returns the public content of the further manifests, if the change edits several in one target.
+// otherDefinitions returns what the digest lacks if one target defines an object several times: the public content
+// of further edited manifests, or the folders that lose theirs.
 func (r objectReporter) otherDefinitions(mgmt management.Cluster, c *objectChange) []string {
 	o := outcomeOf(mgmt, c)
-	if o == nil || c.action == deleted {
+	if o == nil || c.action == deleted && len(o.Dropped) == 0 {
 		return nil
 	}
 	contents := lists.Distinct(lists.Map(editedDefinitions(o), func(rendered target.DeliveredObject) string {
 		return r.mask(rendered.PublicContent() + manifest.Canonical(rendered.Find("metadata", "labels")))
 	}))
+	if len(o.Dropped) > 0 {
+		return append(contents, lists.Map(o.Dropped, func(d target.DeliveredObject) string { return d.Unit.ManagementClusterPath })...)
+	}
 	return contents[min(1, len(contents)):]
 }
 

@@ -149,7 +149,8 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 
 // whyAmbiguous is set if an object has several differing definitions. The rules read only the first.
 func whyAmbiguous(o *apply.Outcome) string {
-	if o.Action == apply.Update && syncplan.DefinedDifferently(o.Desired) || unreadDefinition(o) != nil {
+	wereDifferent := len(o.Desired) > 1 && syncplan.DefinedDifferently(o.Old)
+	if o.Action == apply.Update && (wereDifferent || syncplan.DefinedDifferently(o.Desired)) {
 		return "the object is defined several times with different content"
 	}
 	return ""
