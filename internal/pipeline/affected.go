@@ -80,7 +80,7 @@ func (s *Scope) markUnreported() {
 		isWantedUser := reportsUsers && usesSelected[o.Reference]
 		isChangedDependency := usedBySelected[o.Reference] && o.Changes()
 		reported := isInSelectedUnit(o) || isWantedUser || isChangedDependency
-		if s.change.ChangedOnly {
+		if s.change.ChangedOnly || s.isAlternative {
 			mayReadLostData := losesSharedData[o.Namespace] && isPoolOrCluster(o)
 			reported = reported && (mayReadLostData || s.newlyForced[o.Reference] || s.isAffectedDuringOrAfterSync(o.Reference))
 		}

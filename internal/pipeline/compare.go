@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -63,10 +64,19 @@ func (c *Change) selectedUnits() (head, base []*render.Unit) {
 	return head, base
 }
 
-// plainHeadNeedsOutcomes reports whether the rules must be told which objects are deleted, unchanged or
-// unreadable. They cannot see that in two lists of objects.
+// plainHeadNeedsOutcomes reports whether the rules must be told which objects are deleted, unchanged,
+// unreadable or defined in several ways. They cannot see that in two lists of objects.
 func (c *Change) plainHeadNeedsOutcomes() bool {
-	return c.Prune || c.ChangedOnly || hasMalformedOrEncrypted(c.head.Plain)
+	repeatsName := c.BaseIsPlain() && len(furtherManifests(c.head.Plain))+len(furtherManifests(c.base.Plain)) > 0
+	return c.Prune || c.ChangedOnly || repeatsName || hasMalformedOrEncrypted(c.head.Plain)
+}
+
+// furtherManifests lists the definitions that differ from the one that a snapshot has kept. The older states of a
+// live object are not among them.
+func furtherManifests(s *model.Snapshot) []*model.Object {
+	return lists.FilterMap(s.Repeats(), func(r model.Repeat) (*model.Object, bool) {
+		return r.Dropped, r.Dropped.Rendered() && !manifest.Equal(r.Kept, r.Dropped)
+	})
 }
 
 // compareUnits pairs the units, and decides what happens to each of their objects.
@@ -147,7 +157,8 @@ func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inven
 			attributed[o.Reference()] = true
 		}
 	}
-	return render.Plain(lists.Filter(stored.All(), func(o *model.Object) bool { return mayComeFromManifest(o) && !attributed[o.Reference()] }))
+	objects := append(stored.All(), furtherManifests(stored)...)
+	return render.Plain(lists.Filter(objects, func(o *model.Object) bool { return mayComeFromManifest(o) && !attributed[o.Reference()] }))
 }
 
 // mayComeFromManifest is false for an object of a dump that a controller generated. Of the objects that an API

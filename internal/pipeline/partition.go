@@ -32,13 +32,16 @@ func (c *Change) scopes() []*Scope {
 
 	var scopes []*Scope
 	for _, key := range keys {
-		s := p.newScope(c, key)
+		s := p.newScope(c, key, func(copies objectCopies) *apply.Outcome { return p.visibleCopy(copies, key) })
 		s.Folder = nameOf(key)
 		s.markAffected()   // the objects that the change can reach
 		s.markUnreported() // those that the user did not ask about
+		if len(p.repeated) > 0 {
+			p.addFurther(s, key)
+			p.addAlternatives(s, key, hasSeveralEnvironments)
+		}
 
-		reportsNothing := len(s.unreported) == len(s.orderedOutcomes)
-		if reportsNothing && key != outermostScope {
+		if key != outermostScope && !s.reportsAnything() {
 			continue
 		}
 		s.buildSnapshots(s.withoutUnrelatedClusters(hasSeveralEnvironments))
@@ -46,6 +49,11 @@ func (c *Change) scopes() []*Scope {
 	}
 	p.markReportedTwice(scopes)
 	return scopes
+}
+
+func (s *Scope) reportsAnything() bool {
+	return len(s.unreported) < len(s.orderedOutcomes) || slices.ContainsFunc(s.Further(), (*apply.Outcome).Changes) ||
+		slices.ContainsFunc(s.Alternatives, func(a Alternative) bool { return a.reportsAnything() })
 }
 
 // scopeNamer returns a function that names a scope. Users' approvals store that name, so the environment
@@ -80,7 +88,12 @@ type partition struct {
 	// isAmbiguous has the repeated names to which reports must add the folder.
 	isAmbiguous map[model.Reference]bool
 
+	// repeated has the copies of each name with several definitions, in one target or in several.
+	repeated map[model.Reference]objectCopies
+
 	targets *targetIndex
+	// poolsIn has the names of the pools and clusters, by the key of their scope.
+	poolsIn map[target.Key]map[model.Reference]bool
 	// targetsWithMachines has the targets with Clusters, pools or templates, by the key of their scope.
 	targetsWithMachines map[target.Key][]*targetFacts
 	// index is built when a scope other than the outermost needs it.
@@ -109,6 +122,8 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 		objects:             lists.GroupBy(objectCopies(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
 		targets:             indexTargets(outcomes, units),
 		targetsWithMachines: map[target.Key][]*targetFacts{},
+		poolsIn:             map[target.Key]map[model.Reference]bool{},
+		repeated:            map[model.Reference]objectCopies{},
 		isDuplicated:        map[model.Reference]bool{},
 		isAmbiguous:         map[model.Reference]bool{},
 	}
@@ -127,6 +142,20 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 	for _, s := range p.targets.withMachines {
 		scope := p.keys.scopeOf(s.key)
 		p.targetsWithMachines[scope] = append(p.targetsWithMachines[scope], s)
+	}
+
+	for _, copies := range p.objects {
+		if len(copies) > 1 || len(copies[0].Further) > 0 {
+			p.repeated[copies.name()] = copies
+		}
+	}
+	for _, o := range outcomes {
+		if scope := p.keys.scopeOf(o.Target); len(p.repeated) > 0 && kinds.OwnsMachines(o.GroupKind) {
+			if p.poolsIn[scope] == nil {
+				p.poolsIn[scope] = map[model.Reference]bool{}
+			}
+			p.poolsIn[scope][o.Reference] = true
+		}
 	}
 	return p
 }
@@ -156,27 +185,31 @@ func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
 }
 
 // newScope collects the objects of a scope. It adds those of other scopes that the rules need, such as a
-// shared ClusterClass, but leaves it to their own scope to report them.
-func (p *partition) newScope(c *Change, key target.Key) *Scope {
+// shared ClusterClass, but leaves it to their own scope to report them. choose returns the definition of a name that
+// the rules read, or nil.
+func (p *partition) newScope(c *Change, key target.Key, choose func(objectCopies) *apply.Outcome) *Scope {
 	s := &Scope{
 		change:       c,
 		isDuplicated: p.isDuplicated,
 		isAmbiguous:  p.isAmbiguous,
 		outcomes:     map[model.Reference]*apply.Outcome{},
-		otherCopies:  map[model.Reference]objectCopies{},
+		hidesCopies:  map[model.Reference]bool{},
 		unreported:   map[model.Reference]bool{},
 	}
-	for _, copies := range p.relevantObjects(key) {
-		o := p.visibleCopy(copies, key)
+	chosen := func(copies objectCopies) objectCopies {
+		if o := choose(copies); o != nil {
+			return objectCopies{o}
+		}
+		return nil
+	}
+	for _, copies := range p.relevantObjects(key, chosen) {
+		o := choose(copies)
 		if o == nil {
 			continue
 		}
 
 		s.orderedOutcomes = append(s.orderedOutcomes, o)
 		s.outcomes[o.Reference] = o
-		if others := p.copiesHiddenBy(o, copies, key); len(others) > 0 {
-			s.otherCopies[o.Reference] = others
-		}
 		belongsToOtherScope := p.keys.scopeOf(o.Target) != key
 		standsForSeveralCopies := isMerged(o)
 		repeatsOtherScope := o.CopyOf != nil && p.keys.scopeOf(o.CopyOf.Target) != key
@@ -185,6 +218,23 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 		}
 	}
 	return s
+}
+
+// addFurther lists the definitions that belong to a scope, and that its rules do not read.
+func (p *partition) addFurther(s *Scope, key target.Key) {
+	for _, visible := range s.orderedOutcomes {
+		for _, o := range p.repeated[visible.Reference] {
+			switch {
+			case p.keys.scopeOf(o.Target) != key:
+			case o == visible:
+				s.further = append(s.further, o.Definitions()[1:]...)
+			case o.CopyOf == nil:
+				s.further = append(s.further, o.Definitions()...)
+				// The approval of a controller has always been named after the scope alone.
+				s.hidesCopies[o.Reference] = p.targets.controllerInstalledBy[o.Reference] == ""
+			}
+		}
+	}
 }
 
 // scopeName returns the folder of a target, with its destination if the folder alone is ambiguous.

@@ -12,8 +12,8 @@ import (
 
 // relevantObjects lists the objects that the rules need for one scope, such as the folder eu/prod. Giving
 // each scope the whole repository would make a fleet with many such folders slow. Only the outermost
-// scope, for the top of the repository, gets everything.
-func (p *partition) relevantObjects(scope target.Key) []objectCopies {
+// scope, for the top of the repository, gets everything. applying selects the copies whose references count.
+func (p *partition) relevantObjects(scope target.Key, applying func(objectCopies) objectCopies) []objectCopies {
 	if scope == outermostScope {
 		return p.objects
 	}
@@ -24,7 +24,7 @@ func (p *partition) relevantObjects(scope target.Key) []objectCopies {
 	// If the folder has a template, the rules also need the pools that use it, and their other templates.
 	own := p.index.byScope[scope]
 	withUsers := reachable(own, p.usersOfOnlyCopy)
-	withDependencies := reachable(withUsers, func(i objectID) []objectID { return p.referredToBy(i, scope) })
+	withDependencies := reachable(withUsers, func(i objectID) []objectID { return p.referredToBy(applying(p.objects[i])) })
 	all := lists.SortedUnique(append(withDependencies, p.index.shared...))
 	return lists.Map(all, func(i objectID) objectCopies { return p.objects[i] })
 }
@@ -42,15 +42,10 @@ func (p *partition) usersOfOnlyCopy(i objectID) []objectID {
 	return p.index.users[p.objects[i].name()]
 }
 
-// referredToBy lists what an object refers to, going by the copy of it that applies to the scope.
-func (p *partition) referredToBy(i objectID, scope target.Key) []objectID {
-	o := p.visibleCopy(p.objects[i], scope)
-	if o == nil {
-		return nil
-	}
-
+// referredToBy lists what any of the copies refers to.
+func (p *partition) referredToBy(copies objectCopies) []objectID {
 	var found []objectID
-	for _, ref := range references(o) {
+	for _, ref := range lists.FlatMap(copies, references) {
 		if id, ok := p.index.byName[ref]; ok {
 			found = append(found, id)
 		}

@@ -24,6 +24,9 @@ type Scope struct {
 	// RemovedTemplates are the classes and templates that may be deleted. Base keeps them, because they
 	// describe the old machines of the pools that remain.
 	RemovedTemplates []*model.Object
+	// Alternatives have the changed definitions that Desired and Base hide. Unjudged are those beyond MaxAlternatives.
+	Alternatives []Alternative
+	Unjudged     []*apply.Outcome
 
 	change          *Change
 	orderedOutcomes []*apply.Outcome
@@ -33,7 +36,11 @@ type Scope struct {
 	affected map[model.Reference]bool
 	// newlyForced are the objects for which the change turns on force, and those that depend on one.
 	newlyForced map[model.Reference]bool
-	otherCopies map[model.Reference]objectCopies
+	// further backs Further, and hidesCopies has the names of which it has the copies of other targets.
+	further     []*apply.Outcome
+	hidesCopies map[model.Reference]bool
+	// isAlternative is true for the scope of an Alternative.
+	isAlternative bool
 	// unreported are the objects that the rules may read, but that get no verdict or finding here.
 	unreported map[model.Reference]bool
 	// isDuplicated has the names that several scopes define, like workers above.
@@ -55,17 +62,19 @@ func (s *Scope) Outcomes() []*apply.Outcome { return s.orderedOutcomes }
 // Outcome is what happens to one object, nil if it is on neither side.
 func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[ref] }
 
-// OtherCopies lists what happens to the selected objects that Outcome hides. If prod and test both define a host but
-// share no pool, they are one scope, whose Outcome is only that of prod.
-func (s *Scope) OtherCopies(ref model.Reference) []*apply.Outcome {
-	return lists.Filter(s.otherCopies[ref], isInSelectedUnit)
+// Further lists what happens to the scope's own definitions that Outcome hides. If prod and test both define a host
+// but share no pool, they are one scope, whose Outcome is only that of prod.
+func (s *Scope) Further() []*apply.Outcome {
+	return lists.Filter(s.further, func(o *apply.Outcome) bool {
+		return isInSelectedUnit(o) || o.Whole() == s.outcomes[o.Reference] && s.isInReport(o)
+	})
 }
 
 // CopyName names the management cluster of an outcome, so that no two copies of an object share an approval. It
 // does not depend on what the user selects. Only the first copy is named by Folder, as in earlier releases.
 func (s *Scope) CopyName(o *apply.Outcome) string {
-	switch {
-	case o == nil || len(s.otherCopies[o.Reference]) == 0, o == s.outcomes[o.Reference] && s.Folder != "":
+	switch o = o.Whole(); {
+	case o == nil, o == s.outcomes[o.Reference] && (s.Folder != "" || !s.hidesCopies[o.Reference]):
 		return s.Folder
 	case o.Target.String() == s.Folder:
 		return o.Target.ExplicitName()

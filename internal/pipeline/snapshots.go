@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // buildSnapshots builds the two states of a management cluster that the rules compare. Each outcome has the
@@ -44,6 +45,9 @@ func (s *Scope) buildSnapshots(outcomes []*apply.Outcome) {
 			outcome := s.outcomes[o.Reference()]
 			return outcome != nil && !belongsInBase(outcome)
 		})
+		if s.isAlternative {
+			s.Base = s.Base.Choose(lists.FlatMap(lists.Filter(outcomes, isFurtherInBase), func(o *apply.Outcome) []*model.Object { return o.Old })...)
+		}
 	case s.change.HasBase():
 		s.Base = base.Snapshot()
 	}
@@ -62,6 +66,8 @@ func belongsInBase(o *apply.Outcome) bool {
 	}
 	return true
 }
+
+func isFurtherInBase(o *apply.Outcome) bool { return o.Of != nil && belongsInBase(o) }
 
 func isPoolOrCluster(o *apply.Outcome) bool { return kinds.HasVerdict(o.GroupKind) }
 

@@ -18,6 +18,7 @@ import (
 //  4. else none, as when only us and asia have one. The result is then nil.
 //
 // A pool outside of all these folders is in the outermost scope, and may mean any of the templates.
+// This choice may be wrong, so a change of any of possibleCopies is judged too.
 func (p *partition) visibleCopy(copies objectCopies, scope target.Key) *apply.Outcome {
 	if p.targets.controllerInstalledBy[copies.name()] != "" {
 		return p.visibleController(copies, scope)
@@ -46,15 +47,54 @@ func (p *partition) ownCopy(copies objectCopies, scope target.Key) *apply.Outcom
 	return nil
 }
 
-// copiesHiddenBy leaves out controllers, which are compared by themselves, and the copies in a kustomization that
-// only repeats what Flux or Argo CD delivers.
-func (p *partition) copiesHiddenBy(visible *apply.Outcome, copies objectCopies, scope target.Key) objectCopies {
-	if len(copies) < 2 || p.targets.controllerInstalledBy[copies.name()] != "" {
-		return nil
+// possibleCopies lists the copies that may apply in a scope: the visible one, and those that it is preferred to
+// without proof. It leaves out the other copies in a kustomization that only repeats what Flux or Argo CD delivers.
+func (p *partition) possibleCopies(copies objectCopies, scope target.Key) objectCopies {
+	if len(copies) == 1 && p.targets.controllerInstalledBy[copies.name()] == "" {
+		return copies
 	}
+	visible := p.visibleCopy(copies, scope)
+	isController := p.targets.controllerInstalledBy[copies.name()] != ""
 	return lists.Filter(copies, func(o *apply.Outcome) bool {
-		return o != visible && o.CopyOf == nil && p.keys.scopeOf(o.Target) == scope
+		switch {
+		case o == visible:
+			return true
+		case o.CopyOf != nil:
+			return false
+		case p.keys.scopeOf(o.Target) == scope:
+			return true
+		case isController:
+			return visible != nil && !visible.Target.Contains(scope) && p.keys.scopeOf(visible.Target) != scope && p.mayManage(o, scope)
+		case visible == nil:
+			return p.maySupply(o, scope)
+		case isMerged(visible):
+			return true
+		}
+		// A plain copy may be only a sample of the one in a folder of templates.
+		return len(p.poolsIn[p.keys.scopeOf(o.Target)]) == 0 && !isAppliedByController(visible) && p.maySupply(o, scope)
 	})
+}
+
+// suppliedCopies lists the copies that other folders may supply to a scope that lacks the name.
+func (p *partition) suppliedCopies(copies objectCopies, scope target.Key) objectCopies {
+	return lists.Filter(copies, func(o *apply.Outcome) bool { return o.CopyOf == nil && p.maySupply(o, scope) })
+}
+
+// maySupply reports whether the pools of a scope may read an object of another scope. The folders templates/prod and
+// templates/test are targets because they repeat a name, but neither is a management cluster without a pool.
+func (p *partition) maySupply(o *apply.Outcome, scope target.Key) bool {
+	pools := p.poolsIn[scope]
+	switch {
+	case len(pools) == 0, kinds.OwnsMachines(o.GroupKind), o.Target.Destination != scope.Destination:
+		return false
+	case shareKey(pools, p.poolsIn[p.keys.scopeOf(o.Target)]): // One cluster cannot have a pool twice.
+		return false
+	}
+	return !p.targets.factsOf(o.Target).isOtherCluster(p.targets.factsOf(scope))
+}
+
+func isAppliedByController(o *apply.Outcome) bool {
+	return slices.ContainsFunc(o.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.Definition != nil })
 }
 
 func nearestCopyAbove(copies objectCopies, scope target.Key) *apply.Outcome {

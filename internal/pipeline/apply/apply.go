@@ -51,6 +51,9 @@ type Outcome struct {
 	Action Action
 	// Desired are the manifests as they are applied, and Old those of the base.
 	Desired, Old []*model.Object
+	// Further has an outcome for each of the entry's further definitions. In those, Of is the outcome of the entry.
+	Further []*Outcome
+	Of      *Outcome
 
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why wording.Reason
@@ -99,6 +102,25 @@ func (o *Outcome) Changes() bool {
 		return true
 	}
 	return o.Action != Unchanged && o.Action != Absent
+}
+
+// Whole returns the outcome of all definitions of the name in the target. The outcome may be nil.
+func (o *Outcome) Whole() *Outcome {
+	if o == nil || o.Of == nil {
+		return o
+	}
+	return o.Of
+}
+
+// Definitions returns the outcome, and those of its further definitions.
+func (o *Outcome) Definitions() []*Outcome {
+	all := []*Outcome{o}
+	for _, further := range o.Further {
+		if len(further.OnlyFor) == 0 {
+			all = append(all, further)
+		}
+	}
+	return all
 }
 
 // DeletedWithContainer reports whether the object is deleted because its Namespace or CRD is.

@@ -25,8 +25,13 @@ import (
 // So pruning a Namespace deletes a HelmRelease in it, which uninstalls its pools in another namespace.
 //
 // Each Outcome says what a sync does to one object. Its Old has the object's manifests before the change,
-// and RenderedInBase also says which units (HelmReleases, Kustomizations and so on) applied them.
-func cascade(outcomes []*Outcome, base []*target.Unit) {
+// and RenderedInBase also says which units (HelmReleases, Kustomizations and so on) applied them. further
+// has the outcomes of further definitions, so that an unapplied copy of a Namespace cannot hide its deletion.
+func cascade(outcomes, further []*Outcome, base []*target.Unit) {
+	if len(further) > 0 {
+		outcomes = slices.Concat(outcomes, further)
+	}
+
 	// One deletion can cause another, so repeat. Actions only get more severe, so this ends.
 	d := findDeletions(outcomes)
 	for d.propagate(outcomes) {
@@ -70,7 +75,9 @@ func findDeletions(outcomes []*Outcome) deletions {
 			d.addNamespaceOrCRD(o)
 		}
 		for _, rendered := range o.RenderedInBase {
-			d.definitions[definitionKey{o.Reference, rendered.Unit}] = o
+			if key := (definitionKey{o.Reference, rendered.Unit}); o.Of == nil || d.definitions[key] == nil {
+				d.definitions[key] = o
+			}
 		}
 	}
 	return d

@@ -19,11 +19,17 @@ import (
 func DecideAll(c *target.Comparison, options Options) []*Outcome {
 	options.outdatedInCluster = findOutdatedInCluster(c.Base)
 	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
-	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
+	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) {
+		options.decide(o)
+		options.decideFurther(o)
+	})
+	further := lists.FlatMap(lists.Filter(outcomes, func(o *Outcome) bool { return len(o.Further) > 0 }), func(o *Outcome) []*Outcome {
+		return o.Definitions()[1:]
+	})
 
 	// Each of these steps reads the outcomes of other objects, as the step before left them.
 	markUninstallRemediation(outcomes)           // a failed Helm upgrade may uninstall the whole release
-	cascade(outcomes, c.Base)                    // a deleted Namespace, CRD or HelmRelease takes its objects along
+	cascade(outcomes, further, c.Base)           // a deleted Namespace, CRD or HelmRelease takes its objects along
 	markUnpruned(outcomes)                       // Argo CD does not delete an object whose owner stays
 	options.markOrphaningUnits(outcomes, c.Base) // a removed Kustomization may leave all its objects behind
 	options.markIdleReleases(outcomes)           // a HelmRelease is upgraded if its values or its source are edited
@@ -51,7 +57,7 @@ type Options struct {
 }
 
 func (options Options) decide(o *Outcome) {
-	o.Old, o.Desired = options.manifestsAsApplied(o.Entry)
+	o.Old, o.Desired = options.manifestsAsApplied(o)
 
 	switch {
 	case len(o.RenderedInHead) == 0:
@@ -63,6 +69,18 @@ func (options Options) decide(o *Outcome) {
 	}
 	if len(o.RenderedInHead) > 0 {
 		o.findUnstableField() // a random value that replaces machines on every sync
+	}
+}
+
+// decideFurther gives each further definition an outcome of its own.
+func (options Options) decideFurther(o *Outcome) {
+	for _, e := range o.Entry.Further {
+		further := &Outcome{Entry: e, Of: o}
+		options.decide(further)
+		o.Further = append(o.Further, further)
+		if o.Action == Unchanged && further.Changes() && len(e.OnlyFor) == 0 {
+			o.Action = Update // The manifests look equal, as when an encrypted value of that definition changes.
+		}
 	}
 }
 
@@ -93,7 +111,14 @@ func (options Options) decideUpdate(o *Outcome) {
 	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
 		o.escalate(effect{Recreate, why})
 	}
+	if len(o.OnlyFor) > 0 {
+		return // The two definitions do not follow each other.
+	}
 
+	inHead := o.RenderedInHead
+	if o.Of != nil { // The old unit may keep its definition beside this one.
+		inHead = slices.Concat(inHead, o.Of.RenderedInHead)
+	}
 	for _, base := range o.RenderedInBase {
 		// Unlike a cluster, git does not show whether the edits of earlier commits were applied.
 		if !options.Live && !base.Unit.FromCluster {
@@ -101,18 +126,13 @@ func (options Options) decideUpdate(o *Outcome) {
 			o.NewForce = cmp.Or(o.NewForce, forceTurnedOn(base, head))
 		}
 		// If the object moves to another bundle, Kustomization or release, the old one may delete it.
-		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))
-		o.escalate(options.effectOfHandover(base, o.RenderedInHead))
-	}
-	for _, dropped := range o.Dropped {
-		if removal := options.effectOfRemoval(dropped.Unit, dropped.Object.Object); removal.action.mayDelete() {
-			o.escalate(effect{MayDelete, removal.why})
-		}
+		o.escalate(effectOfLeavingBundle(base, inHead))
+		o.escalate(options.effectOfHandover(base, inHead))
 	}
 }
 
 // keepOldValues undoes those differences of the desired manifest that are not applied, or may not be real.
-// If a name is defined twice, only its first manifest is treated.
+// It treats only the first definition, since each further one has an outcome of its own.
 func (options Options) keepOldValues(o *Outcome) {
 	head := o.RenderedInHead[0]
 	old := o.Old[0]

@@ -16,15 +16,18 @@ import (
 //	unknown, and the base is rendered too          both: an edit counts if either sees it
 
 // manifestsAsApplied returns the old and the desired manifests of an object, with the values that their tools read.
-func (options Options) manifestsAsApplied(e *target.Entry) (old, desired []*model.Object) {
+func (options Options) manifestsAsApplied(o *Outcome) (old, desired []*model.Object) {
+	e := o.Entry
 	old, desired = lists.Map(e.RenderedInBase, readByArgoCD), lists.Map(e.RenderedInHead, readByArgoCD)
 	switch {
 	case options.Stored != nil:
 		stored, isStored := options.Stored.Get(e.GroupKind, e.Namespace, e.Name)
-		if isStored {
+		// Stored has only the first of the definitions in a file.
+		isFurtherInBase := o.Of != nil && len(e.RenderedInBase) > 0 && !hasController(e.RenderedInBase[0].Unit)
+		if isStored && !isFurtherInBase {
 			old = []*model.Object{stored}
 		}
-		desired = lists.Map(desired, func(o *model.Object) *model.Object { return ReadAgainstStored(o, stored) })
+		desired = lists.Map(desired, func(object *model.Object) *model.Object { return ReadAgainstStored(object, stored) })
 	case len(old) > 0 && len(desired) > 0 && hasUnknownTool(e.RenderedInBase[0], e.RenderedInHead[0]):
 		old[0], desired[0] = manifest.AsEitherReads(e.RenderedInBase[0].Object.Object, e.RenderedInHead[0].Object.Object)
 	}

@@ -12,8 +12,8 @@
 //  3. Each unit is paired with its peer (pairing.go). A unit of the base without a peer is removed,
 //     unless its parent is not built on the other side (hidden.go).
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
-//     a head object is no longer delivered; package apply says whether that deletes it. It also
-//     judges a definition that only one of several plain folders loses (dropped.go).
+//     a head object is no longer delivered; package apply says whether that deletes it. If a name
+//     has several definitions, each is paired with its other side (definitions.go, users.go).
 //  5. The entries of a kustomization that only repeats what Flux or Argo CD delivers are marked (listings.go).
 //
 // A unit belongs to the folder of the Flux installation or root unit above it. folders.go has the rules

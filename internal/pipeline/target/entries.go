@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -47,6 +48,7 @@ func (c *Comparison) collectEntries() {
 	for _, e := range index.all {
 		e.dropUnselectedCopies()
 		e.setAsideAbandonedFile()
+		e.dropSavedCopies()
 	}
 	c.Entries = index.all
 }
@@ -172,4 +174,18 @@ func (e *Entry) setAsideAbandonedFile() {
 		e.UndeliveredManifest = e.RenderedInHead[0].Object
 		e.RenderedInHead = nil
 	}
+}
+
+// dropSavedCopies ignores a new plain file that only saves what a controller applied, as archive/pool.yaml does
+// beside an edited pool. Applying it by hand would leave the object as it is.
+func (e *Entry) dropSavedCopies() {
+	if len(e.RenderedInHead) < 2 || !describesMachines(e) || !slices.ContainsFunc(e.RenderedInHead, hasController) {
+		return
+	}
+	e.RenderedInHead = slices.DeleteFunc(e.RenderedInHead, func(head DeliveredObject) bool {
+		isSaved := func(base DeliveredObject) bool {
+			return hasController(base) && manifest.Equal(base.Object.Object, head.Object.Object)
+		}
+		return !hasController(head) && head.Unit.OtherSide == nil && slices.ContainsFunc(e.RenderedInBase, isSaved)
+	})
 }

@@ -39,7 +39,7 @@ func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
 	findHidden(c.Base, c.Head)
 
 	c.collectEntries()
-	c.markDroppedDefinitions()
+	c.pairDefinitions()
 	c.markListings()
 	return c
 }
@@ -128,8 +128,13 @@ type Entry struct {
 	model.Reference
 	Target                         Key
 	RenderedInHead, RenderedInBase []DeliveredObject
-	// Dropped are the definitions of the base that a folder loses while others keep theirs; see dropped.go.
-	Dropped []DeliveredObject
+	// Further has an entry for each definition but the first, with at most one object on each side; see definitions.go.
+	Further []*Entry
+	// IsSpare is true for a further definition in a plain file that is added or removed, and that no existing pool gets.
+	IsSpare bool
+	// OnlyFor, if set, are the objects whose reference to this name is added or removed. The entry then has a
+	// definition that they may get, and stands for no change of it.
+	OnlyFor []model.Reference
 	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
 	UndeliveredManifest *render.Object
 	// CopyOf is set if only a listing has this entry. It is the entry of the object that is really delivered.

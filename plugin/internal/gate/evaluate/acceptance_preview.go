@@ -47,6 +47,7 @@ func previewAcceptance(change *pipeline.Change, current []mgmtResult, objects []
 		in.intermediateVerdicts = intermediateVerdicts
 		in.accepted = in.accepted.with(newAcceptor(in, options).newlyAdmitted(before, in.accepted), before)
 		accepted[i] = evaluateManagementCluster(in, withoutOutput, incompleteRevisions, kapp, options)
+		accepted[i].alternatives = before.alternatives
 
 		part := mgmtVerdicts{scope: in.mgmt.Scope}
 		part.setPools(furtherHarms(before, accepted[i]))

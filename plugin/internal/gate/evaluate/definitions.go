@@ -25,7 +25,7 @@ import (
 
 // withDefinitionHazards adds each hazardous definition to changed, in place of any entry that it has there.
 func withDefinitionHazards(changed []*objectChange, mgmt management.Cluster, r *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
-	for _, o := range mgmt.Scope.Outcomes() {
+	for _, o := range slices.Concat(mgmt.Scope.Outcomes(), mgmt.Scope.Further()) {
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.RenderedInBase) == 0 {
 			continue
 		}
@@ -39,7 +39,8 @@ func withDefinitionHazards(changed []*objectChange, mgmt management.Cluster, r *
 		if change == nil {
 			continue
 		}
-		changed = slices.DeleteFunc(changed, func(c *objectChange) bool { return c.object().Reference() == o.Reference })
+		change.outcome, change.isFurther = o, isFurther(mgmt, o)
+		changed = slices.DeleteFunc(changed, func(c *objectChange) bool { return c.outcome == o })
 		changed = append(changed, change)
 	}
 	return changed

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
@@ -71,6 +72,9 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
+	// outcome is what the sync does to all definitions of that object. It is nil for input that needed no rendering.
+	outcome    *apply.Outcome
+	precedence precedence
 	// dataChange is set if that object is a ConfigMap or Secret.
 	dataChange *objectChange
 	// managementCluster has the object: see model.Finding.

@@ -34,14 +34,23 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 
 	// Evaluate each management cluster separately, since it has its own names and controllers.
 	kapp := newKapp(change) // Carvel kapp renames versioned objects instead of updating them
-	var mgmtResults []mgmtResult
-	for _, managementCluster := range change.Scopes {
-		in, err := prepare(change, managementCluster, kapp, options)
+	evaluateScope := func(scope *pipeline.Scope) (mgmtResult, error) {
+		in, err := prepare(change, scope, kapp, options)
 		if err != nil {
-			return nil, cmp.Or(buildErr, err)
+			return mgmtResult{}, cmp.Or(buildErr, err)
 		}
 		in.intermediateVerdicts = intermediateVerdicts
-		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, unitsWithoutOutput, incompleteRevisions, kapp, options))
+		return evaluateManagementCluster(in, unitsWithoutOutput, incompleteRevisions, kapp, options), nil
+	}
+	mgmtResults := make([]mgmtResult, len(change.Scopes))
+	for i, scope := range change.Scopes {
+		if mgmtResults[i], err = evaluateScope(scope); err != nil {
+			return nil, err
+		}
+		// Those verdicts are for the first definition of each name, but another one may apply.
+		if mgmtResults[i].alternatives, err = evaluateAlternatives(mgmtResults[i], evaluateScope); err != nil {
+			return nil, err
+		}
 	}
 
 	// The other units are applied although one is broken, so the error must not hide what they do.
@@ -61,6 +70,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
+	requests := requestsByOutcome(objects)
+	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
 
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
 	var predictions []Prediction

@@ -83,7 +83,8 @@ func (f *gapFinder) configsEditedByOtherUnits(appSet *target.Unit) (edited []tar
 		return nil
 	}
 	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(appSet) })
-	for _, e := range f.change.Units.Entries {
+	definitions := lists.FlatMap(f.change.Units.Entries, func(e *target.Entry) []*target.Entry { return append([]*target.Entry{e}, e.Further...) })
+	for _, e := range lists.Filter(definitions, func(e *target.Entry) bool { return len(e.OnlyFor) == 0 }) {
 		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInBase) == 0 || len(e.RenderedInHead) == 0 {
 			continue
 		}
@@ -97,7 +98,7 @@ func (f *gapFinder) configsEditedByOtherUnits(appSet *target.Unit) (edited []tar
 			edited = append(edited, changed)
 		}
 	}
-	return edited
+	return lists.Distinct(edited)
 }
 
 func haveSameContent(a, b *render.Object) bool {

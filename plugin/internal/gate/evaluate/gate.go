@@ -71,7 +71,8 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 
 // run applies the limits and approvals. Pools are gated in their own management cluster. Unaccounted
 // changes and unreadable input belong to the change as a whole, and --max-machines limits the sum over
-// all management clusters. With only one, a single pass does all three.
+// all management clusters. With only one, a single pass does all three, unless some of its pools are
+// approved through an unaccounted change.
 func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (gatedVerdicts, error) {
 	if g.change.HasBase() {
 		unreadableFiles := g.change.Problems()
@@ -80,48 +81,49 @@ func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (
 		// A lone ClusterClass, for example, has no pool that could fail the gate, and still must not pass.
 		unreadable = slices.Concat(unreadable, problemsWithoutBase(mgmtResults))
 	}
-	if len(mgmtResults) == 1 {
+	if len(mgmtResults) == 1 && len(mgmtResults[0].coveredPools) == 0 {
 		return g.gateCluster(mgmtResults[0], g.limits, g.unaccounted, unreadable)
 	}
 
-	perCluster, err := g.gateEachCluster(mgmtResults)
+	parts, approvals, err := g.gateEachCluster(mgmtResults)
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
 	// This pass has no pools. It gates only what belongs to no single management cluster.
 	first := g.change.Scopes[0]
 	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: unreadable}
-	all, err := g.enforce(perCluster.Verdicts, wholeChange, g.newMatcher(wholeChange), formerVerdicts{})
+	whole, err := g.enforce(Verdicts{}, wholeChange, g.newMatcher(wholeChange), formerVerdicts{})
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
+	approvals.merge(whole.approvals)
 
-	all.Merge(g.limitMachines(all.Verdicts))
-	perCluster.approvals.merge(all.approvals)
-	return gatedVerdicts{Verdicts: all.Verdicts, approvals: perCluster.approvals}, nil
+	var all Verdicts
+	for i, evaluated := range mgmtResults {
+		parts[i].Verdicts = withCoveredPools(parts[i].Verdicts, evaluated, wholeChange)
+	}
+	for _, part := range dropDuplicates(parts) {
+		all.add(&part.Verdicts, part.scope.Folder, part.scope.Ambiguous) // pools with equal names get their folder
+	}
+	all.sort()
+	all.Merge(whole.Result)
+	all.Merge(g.limitMachines(all))
+	return gatedVerdicts{Verdicts: all, approvals: approvals}, nil
 }
 
 // gateEachCluster gates each management cluster by itself, without --max-machines.
-func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, error) {
+func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (parts []mgmtVerdicts, approvals GateResult, err error) {
 	limits := g.limits
 	limits.MaxMachines = nil
-
-	var joined gatedVerdicts
-	var parts []mgmtVerdicts
 	for _, evaluated := range mgmtResults {
 		gated, err := g.gateCluster(evaluated, limits, nil, nil)
 		if err != nil {
-			return gatedVerdicts{}, err
+			return nil, GateResult{}, err
 		}
-		joined.approvals.merge(gated.approvals)
+		approvals.merge(gated.approvals)
 		parts = append(parts, mgmtVerdicts{Verdicts: gated.Verdicts, scope: evaluated.mgmt.Scope})
 	}
-
-	for _, part := range dropDuplicates(parts) {
-		joined.add(&part.Verdicts, part.scope.Folder, part.scope.Ambiguous) // pools with equal names get their folder
-	}
-	joined.sort()
-	return joined, nil
+	return parts, approvals, nil
 }
 
 // limitMachines applies --max-machines to the pools of all management clusters together.

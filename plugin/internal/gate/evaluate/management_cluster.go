@@ -37,6 +37,11 @@ type mgmtResult struct {
 	harmfulStates []intermediateVerdict
 	former        formerVerdicts
 
+	// alternatives are the results for further definitions. coveredPools are those of their pools that the approval
+	// of a changed object covers.
+	alternatives alternativeResults
+	coveredPools []possibleRollout
+
 	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
 	locator   *locate.Locator

@@ -17,10 +17,12 @@ type objectChange struct {
 	// old is nil if the object is created, and new if it is deleted.
 	old, new *model.Object
 	fields   []field
-	// otherCopy is set if the rules see another definition of the object; see object_copies.go.
-	otherCopy *apply.Outcome
-	// unreadDefinition is set if the rules miss an edit of the object's data; see object_definitions.go.
-	unreadDefinition *model.Object
+	// outcome is what the sync does to this definition of the object. It is nil for input that needed no rendering.
+	outcome *apply.Outcome
+	// isFurther is true if the verdicts are for another definition, or for none; see alternatives.go.
+	isFurther bool
+	// harmIfApplied, if set, says what the rules found when they read this definition.
+	harmIfApplied string
 	// hiddenChange, if set, says why the object may change although its manifests do not show it,
 	// as when it gets another encrypted value.
 	hiddenChange string

@@ -1,62 +1,80 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// One target may define an object in several files, and the rules read only the first:
-//
-//	prod/tuning.yaml      ConfigMap tuning   unchanged, so no pool seems to roll
-//	staging/tuning.yaml   ConfigMap tuning   the change edits its data, which needs an approval
+// Each definition of an object gets a disposition, but the report and an approval have one entry for each name in
+// each target. This file joins them.
 
-// editedDefinitions leaves out the unchanged manifests of an object, since a run on one folder may not see them.
-// It also leaves out an Application of the same name that an ApplicationSet generates.
-func editedDefinitions(o *apply.Outcome) []target.DeliveredObject {
-	return lists.Filter(o.RenderedInHead, func(head target.DeliveredObject) bool {
-		return isWritten(head) && !manifest.Equal(definitionInBase(o, head), head.Object.Object)
+// joinDefinitions keeps the strictest entry of each object.
+func joinDefinitions(entries []Change) []Change {
+	if !slices.ContainsFunc(entries, func(c Change) bool { return c.outcome != nil && len(c.outcome.Further) > 0 }) {
+		return entries
+	}
+	return lists.Map(lists.GroupBy(entries, func(c Change) *apply.Outcome { return c.outcome }), strictestDefinition)
+}
+
+// strictestDefinition prefers, among equally strict entries, a deletion and then a definition that a controller
+// applies. If the result needs an approval, it names the files of the other definitions that this approval accepts.
+func strictestDefinition(entries []Change) Change {
+	slices.SortStableFunc(entries, func(a, b Change) int {
+		return cmp.Or(cmp.Compare(a.Disposition, b.Disposition), cmp.Compare(b.precedence, a.precedence))
 	})
+	first := entries[max(0, slices.IndexFunc(entries, Change.NeedsApproval))]
+	if first.needed == nil {
+		return first
+	}
+	otherFiles := lists.Distinct(lists.FilterMap(entries, func(c Change) (string, bool) { return c.File, c.needed != nil && c.File != first.File }))
+	if len(otherFiles) > 0 {
+		also := "; it also changes in " + lists.JoinAtMost(otherFiles, 3)
+		first.Reason += also
+		first.needed.request.Message += also
+		first.needed.request.Note += also
+	}
+	// The approval of one release does not cover the definitions of another, or a plain file.
+	if slices.ContainsFunc(entries, func(c Change) bool {
+		return c.needed != nil && !slices.Equal(c.needed.coveredBy, first.needed.coveredBy)
+	}) {
+		first.needed.coveredBy = nil
+	}
+	return first
 }
 
-// definitionInBase pairs the manifests of a unit in their order. It returns nil for one that is new in its unit.
-func definitionInBase(o *apply.Outcome, head target.DeliveredObject) *model.Object {
-	after := lists.Filter(o.RenderedInHead, func(d target.DeliveredObject) bool { return d.Unit == head.Unit })
-	before := lists.Filter(o.RenderedInBase, func(d target.DeliveredObject) bool { return d.Unit == head.Unit.OtherSide })
-	if i := slices.Index(after, head); i < len(before) {
-		return before[i].Object.Object
+// precedence decides which of several definitions the report names.
+type precedence int
+
+const (
+	plainDefinition precedence = iota
+	appliedDefinition
+	deletedPlainDefinition
+	deletedAppliedDefinition
+)
+
+func precedenceOf(c *objectChange) precedence {
+	isApplied := c.outcome != nil && isControllerManaged(slices.Concat(c.outcome.RenderedInHead, c.outcome.RenderedInBase)[0].Unit)
+	switch {
+	case c.action == deleted && isApplied:
+		return deletedAppliedDefinition
+	case c.action == deleted:
+		return deletedPlainDefinition
+	case isApplied:
+		return appliedDefinition
 	}
-	return nil
+	return plainDefinition
 }
 
-// unreadDefinition returns a further manifest of a ConfigMap or Secret whose new data the rules do not see, or nil.
-func unreadDefinition(o *apply.Outcome) *model.Object {
-	isData := o.GroupKind == manifest.ConfigMap || o.GroupKind == manifest.Secret
-	if !isData || o.Action != apply.Update || len(o.RenderedInHead) < 2 || len(o.RenderedInBase) == 0 {
-		return nil
-	}
-	first := o.RenderedInHead[0].Object.Object
-	for _, head := range o.RenderedInHead[1:] {
-		further := head.Object.Object
-		old := []*model.Object{definitionInBase(o, head)}
-		if old[0] == nil {
-			old = o.Old
+// requestsByOutcome finds the approval that each changed object needs.
+func requestsByOutcome(objects []Change) map[*apply.Outcome]*approvalRequest {
+	requests := map[*apply.Outcome]*approvalRequest{}
+	for _, c := range objects {
+		if c.needed != nil {
+			requests[c.outcome] = &c.needed.request
 		}
-		isEdited := !slices.ContainsFunc(old, func(before *model.Object) bool { return haveSameData(before, further) })
-		repeatsEditOfFirst := haveSameData(first, further) && !haveSameData(o.Old[0], further)
-		if isEdited && !repeatsEditOfFirst {
-			return further
-		}
 	}
-	return nil
-}
-
-func haveSameData(a, b *model.Object) bool {
-	return !slices.ContainsFunc([]string{"data", "binaryData", "stringData"}, func(field string) bool {
-		return manifest.Canonical(a.Find(field)) != manifest.Canonical(b.Find(field))
-	})
+	return requests
 }

@@ -6,16 +6,27 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // digest identifies the state that an approval is for. It depends on the manifest alone, so that CI and
 // a preflight in the cluster agree, and on no value of a Secret.
 func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string {
+	first := r.digestOfFirstDefinition(mgmt, c)
+	if others := r.otherDefinitions(c); len(others) > 0 {
+		return manifest.Hash(append(others, first)...)
+	}
+	return first
+}
+
+// digestOfFirstDefinition covers a deletion, or else the first definition that is edited.
+func (r objectReporter) digestOfFirstDefinition(mgmt management.Cluster, c *objectChange) string {
 	ref := c.object().Reference()
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
@@ -39,18 +50,36 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 
 // otherDefinitions returns what the digest lacks if one target defines an object several times: the public content
 // of further edited manifests, or the folders that lose theirs.
-func (r objectReporter) otherDefinitions(mgmt management.Cluster, c *objectChange) []string {
-	o := outcomeOf(mgmt, c)
-	if o == nil || c.action == deleted && len(o.Dropped) == 0 {
+func (r objectReporter) otherDefinitions(c *objectChange) []string {
+	o := c.outcome.Whole()
+	if o == nil || c.action == deleted && syncplan.MayDelete(o) {
 		return nil
 	}
 	contents := lists.Distinct(lists.Map(editedDefinitions(o), func(rendered target.DeliveredObject) string {
 		return r.mask(rendered.PublicContent() + manifest.Canonical(rendered.Find("metadata", "labels")))
 	}))
-	if len(o.Dropped) > 0 {
-		return append(contents, lists.Map(o.Dropped, func(d target.DeliveredObject) string { return d.Unit.ManagementClusterPath })...)
+	if c.action != deleted {
+		return contents[min(1, len(contents)):]
 	}
-	return contents[min(1, len(contents)):]
+	return append(contents, lists.FilterMap(o.Definitions(), func(d *apply.Outcome) (string, bool) {
+		if !syncplan.MayDelete(d) || d.IsSpare || len(d.RenderedInBase) == 0 {
+			return "", false
+		}
+		return d.RenderedInBase[0].Unit.ManagementClusterPath, true
+	})...)
+}
+
+// editedDefinitions leaves out the unchanged manifests of an object, since a run on one folder may not see them.
+// It also leaves out an Application of the same name that an ApplicationSet generates.
+func editedDefinitions(o *apply.Outcome) []target.DeliveredObject {
+	isUnchanged := map[target.DeliveredObject]bool{}
+	for _, d := range o.Definitions() {
+		if len(d.RenderedInHead) > 0 && len(d.RenderedInBase) > 0 {
+			head, base := d.RenderedInHead[0], d.RenderedInBase[0]
+			isUnchanged[head] = isUnchanged[head] || head.Unit.OtherSide == base.Unit && manifest.Equal(head.Object.Object, base.Object.Object)
+		}
+	}
+	return lists.Filter(o.RenderedInHead, func(head target.DeliveredObject) bool { return isWritten(head) && !isUnchanged[head] })
 }
 
 // digestAsUnit returns the digest under which git approves the edit of a ManifestWork or the like. There it is
@@ -69,8 +98,11 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 // asWritten returns a desired object without what the API server adds to it, and digests for its unreadable fields.
 func asWritten(mgmt management.Cluster, c *objectChange) (*render.Object, map[string]string) {
 	ref := c.new.Reference()
-	if o := outcomeOf(mgmt, c); o != nil && len(o.RenderedInHead) > 0 {
-		rendered := append(editedDefinitions(o), o.RenderedInHead[0])[0]
+	if o := c.outcome.Whole(); o != nil && len(o.RenderedInHead) > 0 {
+		rendered := o.RenderedInHead[0]
+		if edited := editedDefinitions(o); len(edited) > 0 {
+			rendered = edited[0]
+		}
 		written := *rendered.Object
 		written.Object = manifest.AsKustomizeReads(written.Object)
 		return &written, pipeline.UnreadableFieldDigests(rendered)

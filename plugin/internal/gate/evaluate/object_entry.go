@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -26,21 +27,22 @@ type objectReporter struct {
 
 // toChange says whether and why the change of an object passes. If its effect is unknown (Unaccounted), as for
 // an edited ClusterClass whose Clusters are not in the input, the entry also says which approval it needs.
-func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
+func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult, controllers advisory.Assessment) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.CopyName(outcomeOf(mgmt, c)), Position: c.position(), object: o}
-	out.managementCluster = mgmt.Change.ClusterName(outcomeOf(mgmt, c))
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.CopyName(c.outcome), Position: c.position(), object: o}
+	out.outcome, out.precedence = c.outcome.Whole(), precedenceOf(c)
+	out.managementCluster = mgmt.Change.ClusterName(out.outcome)
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
 	}
-	out.Disposition, out.Reason = dispositionOf(c, evaluated.controllers)
+	out.Disposition, out.Reason = dispositionOf(c, controllers)
 	if out.Disposition != Unaccounted {
 		return out
 	}
 
 	out.Reason += wrongNamespaceHint(mgmt, evaluated.Clusters, o)
-	if r.coveredClassEdits[objectKeyOf(mgmt, o.Reference())] {
+	if !c.isFurther && r.coveredClassEdits[objectKeyOf(mgmt, o.Reference())] {
 		return out
 	}
 	out.needed = r.approvalFor(c, mgmt, out)
@@ -65,9 +67,6 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	if len(c.stillUsedBy) > 0 {
 		needed.formerFile = c.namePosition().File
 	}
-	if others := r.otherDefinitions(mgmt, c); len(others) > 0 {
-		needed.request.Digest = manifest.Hash(append(others, needed.request.Digest)...)
-	}
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
 		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
@@ -75,11 +74,10 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	if c.base == clusterBase && c.action != deleted && c.new != nil && inventory.IsInstaller(o.GroupKind()) {
 		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
 	}
-	// The finding shows that folder only if another management cluster may have an object of this name.
-	if c.otherCopy != nil {
+	if c.outcome != nil && isFurther(mgmt, c.outcome.Whole()) { // It is the copy of another target.
 		needed.request.Folder = entry.Target
 		needed.request.Message = entry.Title() + " in " + entry.Target + ": " + entry.Reason // Both copies may come from one file.
-	} else if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) {
+	} else if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) { // Another management cluster may have the name too.
 		needed.request.Folder = mgmt.Scope.Folder
 	}
 	if c.new != nil {
@@ -102,7 +100,7 @@ func (c *objectChange) advice() string {
 		}
 		return restore + ", or change the references to it in the same commit"
 	}
-	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools() && c.unreadDefinition == nil
+	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools() && c.harmIfApplied == ""
 	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
 		return "use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo
 	}
@@ -124,8 +122,8 @@ func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
 
 // position returns where the first changed field that may matter is, or else the object's name.
 func (c *objectChange) position() model.Position {
-	if o := c.unreadDefinition; o != nil {
-		return o.At(o.Get("metadata", "name"))
+	if c.isFurther && c.relation == configuresNodes {
+		return c.namePosition()
 	}
 	for _, f := range c.fields {
 		if c.mayHaveEffect(f) && !c.isHarmlessField(f) {
@@ -189,7 +187,7 @@ func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, clas
 // requestOfDeliveringUnit names the HelmRelease, Kustomization or Application that applies an object, if any.
 // An earlier run that could not render it may have had it approved as a whole, which also covers the object.
 func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, c *objectChange) []approvalRequest {
-	o := outcomeOf(mgmt, c)
+	o := c.outcome
 	if o == nil {
 		return nil
 	}

@@ -7,8 +7,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // objectExaminer finds the facts about changed objects. It knows all management clusters, because a class
@@ -20,6 +22,8 @@ type objectExaminer struct {
 	kapp        *kapp
 	// coverage says for each object how far the verdicts of pools (rolls or not) account for its change.
 	coverage map[objectKey]verdictCoverage
+	// reviews say what the rules found when they read further definitions.
+	reviews map[*apply.Outcome]definitionReview
 	// dependencies caches the dependencies of each management cluster, by its index in mgmtResults.
 	dependencies manifest.Memo[int, dependencies]
 }
@@ -30,7 +34,11 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	mgmt := evaluated.mgmt
 	key := objectKeyOf(mgmt, c.object().Reference())
 	c.excluded = !mgmt.Selects(c.object())
-	c.coverage = f.coverage[key]
+	c.coverage, c.harmIfApplied = f.reviews[c.outcome].coverage, f.reviews[c.outcome].harm
+	// A verdict does not vouch for another definition, unless both are deleted.
+	if !c.isFurther || c.action == deleted && syncplan.MayDelete(mgmt.Scope.Outcome(key.Reference)) {
+		c.coverage = max(c.coverage, f.coverage[key])
+	}
 	c.base = baseKindOf(mgmt, c)
 	c.now = f.options.Now
 	if c.action == updated && !mgmt.Change.ComparesRevisions() {

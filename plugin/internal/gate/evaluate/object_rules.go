@@ -35,6 +35,10 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 	switch {
 	case c.hazard != "" && !c.excluded: // such as the deletion of a pool's Namespace
 		return Unaccounted, c.hazard
+	case c.harmIfApplied != "" && !c.excluded && !c.editsOnlyIgnoredMetadata():
+		return Unaccounted, c.whyDefinitionNeedsApproval()
+	case c.outcome != nil && c.outcome.IsSpare && !c.isUnrelated():
+		return NoEffect, "several manifests define it, and no existing pool gets the one that is added or removed"
 	case c.isUnrelated() && c.renderedBy != "":
 		return Evaluated, "it is an input of " + c.renderedBy
 	case c.isUnrelated():
@@ -65,6 +69,13 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 		return c.dispositionOfDeletion()
 	}
 	return c.dispositionOfUpdate()
+}
+
+func (c *objectChange) whyDefinitionNeedsApproval() string {
+	if c.action == deleted {
+		return "the change deletes this object from one of several manifests that define it; " + c.harmIfApplied
+	}
+	return "several manifests define it, and " + c.harmIfApplied
 }
 
 // dispositionWithVerdict handles pools and Clusters, which the rules compare field by field.
@@ -137,8 +148,6 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return c.plainClusterUpdate()
 	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.mayEndPause):
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"
-	case c.unreadDefinition != nil && c.relation == configuresNodes:
-		return Unaccounted, c.whyRelated + ", but several manifests define it, so it is unknown which pools this edit rolls"
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
 	case !c.mayChangeInvisibly() && c.isHarmless():

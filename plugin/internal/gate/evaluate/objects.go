@@ -36,36 +36,36 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 		relations:   relations,
 		kapp:        kapp,
 		coverage:    findCoverage(mgmtResults, slices.Concat(changed...)),
+		reviews:     reviewsOf(mgmtResults),
 	}
 	reporter := objectReporter{digests: digests, mask: options.Approvals.mask, coveredClassEdits: classEditsOfUnits(gaps)}
 
 	var out []Change
 	for i, evaluated := range mgmtResults {
 		refused := refusedObjects(evaluated.Findings)
+		var entries []Change
 		for _, c := range changed[i] {
-			c.refused = refused[c.object().Reference()] && !evaluated.admitted[c.object().Reference()]
+			c.refused = !c.isFurther && refused[c.object().Reference()] && !evaluated.admitted[c.object().Reference()]
 			examiner.fillInFacts(c, evaluated)
 
-			entry := reporter.toChange(c, evaluated)
+			controllers := evaluated.controllers
+			if c.isFurther {
+				controllers = examiner.reviews[c.outcome].controllers
+			}
+			entry := reporter.toChange(c, evaluated, controllers)
 			isUnrelatedToMachines := entry.Disposition == Outside
 			comparesWithCluster := c.base == clusterBase
 			if isUnrelatedToMachines && comparesWithCluster {
 				continue // unrelated objects are not read from a cluster, so they all look new
 			}
-			out = append(out, entry)
+			entries = append(entries, entry)
 		}
-		for _, c := range changedOtherCopies(evaluated.mgmt, relations, withoutOutput) {
-			examiner.fillInFacts(c, evaluated)
-			// The rules have not read this definition, so an entry that passes would claim too much.
-			if entry := reporter.toChange(c, evaluated); entry.Disposition == Unaccounted || entry.Disposition == NotCovered {
-				out = append(out, entry)
-			}
-		}
+		out = append(out, joinDefinitions(entries)...)
 	}
 	return out
 }
 
-// changedObjects lists the objects that differ in one management cluster.
+// changedObjects lists the definitions that differ in one management cluster.
 func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
 	var out []*objectChange
 	if len(mgmt.Scope.Outcomes()) == 0 { // plain manifests, which no unit delivers
@@ -76,21 +76,27 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 		}
 		return out
 	}
-	for _, o := range mgmt.Scope.Outcomes() {
+	for _, o := range slices.Concat(mgmt.Scope.Outcomes(), mgmt.Scope.Further()) {
 		if c := reportableChange(mgmt, o, relations, withoutOutput); c != nil {
+			c.outcome, c.isFurther = o, isFurther(mgmt, o)
 			out = append(out, c)
 		}
 	}
 	return out
 }
 
+// isFurther reports whether the rules read another definition of the object when they give the verdicts.
+func isFurther(mgmt management.Cluster, o *apply.Outcome) bool {
+	return o != mgmt.Scope.Outcome(o.Reference)
+}
+
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
 	object := syncplan.LastManifest(o)
-	if object == nil || !isOtherCopy(mgmt, o) && !mgmt.Scope.Reports(object) {
+	if object == nil || !isFurther(mgmt, o) && !mgmt.Scope.Reports(object) {
 		return nil
 	}
-	if c := takenNameChange(o, relations.poolSets); c != nil {
+	if c := takenNameChange(o, relations.poolSets); c != nil && o.Of == nil {
 		return c
 	}
 	if !o.Changes() {
@@ -123,15 +129,12 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	old := cmp.Or(mgmt.FindInBase(o.Reference), syncplan.First(o.Old))
 	changed := mgmt.FindInDesired(o.Reference)
-	if isOtherCopy(mgmt, o) {
+	if isFurther(mgmt, o) {
 		old, changed = syncplan.First(o.Old), syncplan.First(o.Desired)
 	}
 	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
 	if syncplan.MayDelete(o) && !reinstalls {
-		if len(o.Dropped) > 0 {
-			old = o.Dropped[0].Object.Object
-		}
 		return &objectChange{action: deleted, old: old}
 	}
 	if changed == nil {
@@ -140,20 +143,7 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
 		return &objectChange{action: kept, old: old, new: changed} // no longer applied, but not pruned
 	}
-	c := compareObjects(old, changed, cmp.Or(o.WhyMayChange.String(), whyAmbiguous(o)))
-	if c != nil {
-		c.unreadDefinition = unreadDefinition(o)
-	}
-	return c
-}
-
-// whyAmbiguous is set if an object has several differing definitions. The rules read only the first.
-func whyAmbiguous(o *apply.Outcome) string {
-	wereDifferent := len(o.Desired) > 1 && syncplan.DefinedDifferently(o.Old)
-	if o.Action == apply.Update && (wereDifferent || syncplan.DefinedDifferently(o.Desired)) {
-		return "the object is defined several times with different content"
-	}
-	return ""
+	return compareObjects(old, changed, o.WhyMayChange.String())
 }
 
 // compareObjects returns the change between two versions, or nil if there is none. For a new object, old is nil.

@@ -43,7 +43,7 @@ func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 		return ""
 	}
 
-	crd := mgmt.Scope.Outcome(c.old.Reference())
+	crd := c.outcome
 	wasAppliedByFluxOrArgo := len(crd.RenderedInBase) > 0 && isControllerManaged(crd.RenderedInBase[0].Unit)
 	if !wasAppliedByFluxOrArgo {
 		return "" // kubectl does not prune a CRD that was only removed from a folder

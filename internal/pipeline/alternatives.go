@@ -1,0 +1,186 @@
+package pipeline
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// The rules read one definition of each name. If a scope may get another one, and that one changes, the rules run
+// again on an alternative of the scope, which has it in place of the first:
+//
+//	east/tuning.yaml   ConfigMap tuning   unchanged, and read in the scope itself
+//	west/tuning.yaml   ConfigMap tuning   edited, and read in an alternative
+
+// MaxAlternatives limits how often the rules run again for one scope.
+const MaxAlternatives = 64
+
+// Alternative is a scope with other definitions of some names. It reports only the objects that the change affects.
+type Alternative struct {
+	*Scope
+	// Definitions are those that the rules judge here. Equal changes of one name are judged together.
+	Definitions []*apply.Outcome
+}
+
+// addAlternatives sets Alternatives and Unjudged. markAffected has to run first.
+func (p *partition) addAlternatives(s *Scope, key target.Key, hasSeveralEnvironments bool) {
+	if !s.change.HasBase() {
+		return
+	}
+	var groups []*definitionGroup
+	for _, definitions := range groupByFolder(p.definitionsForRules(s, key)) {
+		i := slices.IndexFunc(groups, func(g *definitionGroup) bool { return g.canTake(definitions) })
+		switch {
+		case i >= 0:
+			groups[i].take(definitions)
+		case len(groups) < MaxAlternatives:
+			groups = append(groups, &definitionGroup{byName: map[model.Reference]definition{}})
+			groups[len(groups)-1].take(definitions)
+		default:
+			s.Unjudged = append(s.Unjudged, lists.Map(definitions, func(d definition) *apply.Outcome { return d.Outcome })...)
+		}
+	}
+
+	for _, g := range groups {
+		alternative := p.newScope(s.change, key, func(copies objectCopies) *apply.Outcome {
+			return cmp.Or(g.byName[copies.name()].Outcome, p.visibleCopy(copies, key), g.bestMatch(p.suppliedCopies(copies, key)))
+		})
+		alternative.Folder, alternative.isAlternative = s.Folder, true
+		alternative.markAffected()
+		alternative.markUnreported()
+		alternative.buildSnapshots(alternative.withoutUnrelatedClusters(hasSeveralEnvironments))
+		s.Alternatives = append(s.Alternatives, Alternative{Scope: alternative, Definitions: g.all})
+	}
+}
+
+// definitionsForRules lists the changed definitions that the scope hides, and whose effect only the rules can tell.
+// The effect of the others, such as an add-on or a host, shows in their own manifests.
+func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outcome {
+	hidden := lists.Filter(p.hiddenDefinitions(s, key), func(o *apply.Outcome) bool {
+		visible := s.outcomes[o.Reference]
+		isDeletedAnyway := visible != nil && mayBeDeleted(visible) && mayBeDeleted(o)
+		return (o.Changes() || len(o.OnlyFor) > 0) && !o.IsSpare && !isDeletedAnyway
+	})
+	if len(hidden) == 0 {
+		return nil
+	}
+
+	changesController := map[*apply.Outcome]bool{}
+	for _, o := range controllerChanges(slices.Concat(s.orderedOutcomes, hidden)) {
+		changesController[o] = true
+	}
+	pools := s.refsWhere(func(o *apply.Outcome) bool { return kinds.OwnsMachines(o.GroupKind) })
+	usedByPools := sync.OnceValue(func() map[model.Reference]bool { return s.deps.Used(pools...) })
+	return lists.Filter(hidden, func(o *apply.Outcome) bool {
+		switch {
+		case changesController[o], kinds.DescribesMachines(o.GroupKind) && p.keys.scopeOf(o.Target) == key:
+			return true
+		case len(pools) == 0:
+			return false
+		}
+		return s.outcomes[o.Reference] == nil || usedByPools()[o.Reference] || losesData(o)
+	})
+}
+
+// hiddenDefinitions lists the definitions that may apply in a scope, but that its rules do not read.
+func (p *partition) hiddenDefinitions(s *Scope, key target.Key) []*apply.Outcome {
+	var hidden []*apply.Outcome
+	for _, copies := range p.relevantObjects(key, func(copies objectCopies) objectCopies { return p.possibleCopies(copies, key) }) {
+		for _, o := range p.possibleCopies(copies, key) {
+			if o != s.outcomes[o.Reference] {
+				hidden = append(hidden, o)
+			}
+			hidden = append(hidden, o.Further...)
+		}
+	}
+	return hidden
+}
+
+// definition is an outcome, with a digest of all that the rules see of it.
+type definition struct {
+	*apply.Outcome
+	digest string
+}
+
+// groupByFolder keeps the definitions of a folder together, because they probably apply together. No group has a
+// name twice.
+func groupByFolder(outcomes []*apply.Outcome) [][]definition {
+	type nameInFolder struct {
+		model.Reference
+		folder string
+	}
+	type groupKey struct {
+		folder     string
+		occurrence int
+	}
+	occurrences := map[nameInFolder]int{}
+	keys := map[*apply.Outcome]groupKey{}
+	for _, o := range outcomes {
+		name := nameInFolder{o.Reference, folderOf(o)}
+		occurrences[name]++
+		keys[o] = groupKey{name.folder, occurrences[name]}
+	}
+
+	definitions := lists.Map(outcomes, func(o *apply.Outcome) definition {
+		contents := lists.Map(slices.Concat(o.Old, o.Desired), func(object *model.Object) string { return manifest.Canonical(object.Value) })
+		return definition{o, manifest.Hash(append(contents, fmt.Sprint(o.Action, o.OnlyFor), o.WhyMayChange.String())...)}
+	})
+	return lists.GroupBy(definitions, func(d definition) groupKey { return keys[d.Outcome] })
+}
+
+// folderOf returns the folder of the definition that makes an outcome differ from the first of its name.
+func folderOf(o *apply.Outcome) string {
+	keepsFirstInHead := o.Of != nil && len(o.RenderedInHead) > 0 && o.RenderedInHead[0] == o.Of.RenderedInHead[0]
+	if len(o.RenderedInHead) == 0 || keepsFirstInHead && len(o.RenderedInBase) > 0 {
+		return o.RenderedInBase[0].Unit.ManagementClusterPath
+	}
+	return o.RenderedInHead[0].Unit.ManagementClusterPath
+}
+
+// definitionGroup has the definitions of one alternative.
+type definitionGroup struct {
+	byName map[model.Reference]definition
+	all    []*apply.Outcome
+}
+
+// canTake reports whether the group has no other change of any of the names.
+func (g *definitionGroup) canTake(definitions []definition) bool {
+	return !slices.ContainsFunc(definitions, func(d definition) bool {
+		taken, found := g.byName[d.Reference]
+		return found && taken.digest != d.digest
+	})
+}
+
+func (g *definitionGroup) take(definitions []definition) {
+	for _, d := range definitions {
+		g.byName[d.Reference] = cmp.Or(g.byName[d.Reference], d)
+		g.all = append(g.all, d.Outcome)
+	}
+}
+
+// bestMatch picks the unchanged copy that links the scope's pools with the definitions of the group, or nil. For a
+// template in templates/prod, that is a ClusterClass that names it, and preferably the one in classes/prod.
+func (g *definitionGroup) bestMatch(copies objectCopies) *apply.Outcome {
+	score := func(o *apply.Outcome) (total int) {
+		if slices.ContainsFunc(references(o), func(ref model.Reference) bool { return g.byName[ref].Outcome != nil }) {
+			total += 2
+		}
+		if path.Base(o.Target.Folder) == path.Base(g.all[0].Target.Folder) {
+			total++
+		}
+		return total
+	}
+	if len(copies) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(copies, func(a, b *apply.Outcome) int { return score(a) - score(b) })
+}

@@ -1,0 +1,194 @@
+package evaluate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// If a name has several definitions, and the input does not show which one applies, a change passes only if it is
+// harmless for each. The verdicts of a management cluster are for the first definitions. This file runs the rules
+// on the others (see pipeline.Alternative), and finds the harm that those verdicts do not show.
+
+// definitionReview is what the rules found when they read one further definition.
+type definitionReview struct {
+	coverage    verdictCoverage
+	controllers advisory.Assessment
+	// harm, if set, says what happens if the definition applies. Its change then needs an approval.
+	harm string
+}
+
+// alternativeResults are the results of all alternatives of one management cluster.
+type alternativeResults struct {
+	reviews map[*apply.Outcome]definitionReview
+	// pools are those that may lose machines only with a further definition.
+	pools []possibleRollout
+	// warnings are the further findings. None is an error, because it is unknown whether the definition applies.
+	warnings []model.Finding
+}
+
+var tooManyDefinitions = fmt.Sprintf("the change edits more than %d of them in different ways, so this one was not evaluated", pipeline.MaxAlternatives)
+
+// evaluateAlternatives compares each alternative with main. evaluateScope gives the verdicts of a scope.
+func evaluateAlternatives(main mgmtResult, evaluateScope func(*pipeline.Scope) (mgmtResult, error)) (alternativeResults, error) {
+	scope := main.mgmt.Scope
+	if len(scope.Alternatives) == 0 {
+		return alternativeResults{}, nil
+	}
+	out := alternativeResults{reviews: map[*apply.Outcome]definitionReview{}}
+	shown := newShownResults(main)
+	for _, alternative := range scope.Alternatives {
+		result, err := evaluateScope(alternative.Scope)
+		if err != nil {
+			return alternativeResults{}, err
+		}
+		out.add(result, alternative.Definitions, shown)
+	}
+	for _, o := range scope.Unjudged {
+		out.reviews[o] = definitionReview{harm: tooManyDefinitions}
+	}
+	return out, nil
+}
+
+// add reviews the definitions that the rules read in one alternative.
+func (out *alternativeResults) add(result mgmtResult, definitions []*apply.Outcome, shown shownResults) {
+	mgmt := result.mgmt
+	coverage := map[model.Reference]verdictCoverage{}
+	visitCovered(mgmt, result.Verdicts, func(ref model.Reference, c verdictCoverage) { coverage[ref] = max(coverage[ref], c) })
+	harmed := slices.DeleteFunc(result.Pools(mgmt.Desired, mgmt.Base), func(p verdict.Pool) bool { return gatedHarmOf(p) == machinesStay })
+
+	for _, o := range definitions {
+		review := definitionReview{coverage: coverage[o.Reference], controllers: result.controllers}
+		users := mgmt.Scope.Dependencies().Users(o.Reference)
+		if len(o.OnlyFor) > 0 {
+			users = mgmt.Scope.Dependencies().Users(o.OnlyFor...)
+		}
+		for _, p := range harmed {
+			isUser := users[verdict.DefinitionOf(p.Rollout)] || users[verdict.ClusterOf(p.Rollout)]
+			isReached := slices.Contains(p.Inputs, o.Reference) || p.Upgrade != "" && result.controllers.Rolls(o.Reference)
+			if (isUser || isReached && len(o.OnlyFor) == 0) && !shown.hasHarm(p, o) {
+				review.harm = cmp.Or(review.harm, describeHarm(p))
+				out.pools = append(out.pools, possibleRollout{pool: p, definition: o})
+			}
+		}
+		if len(o.OnlyFor) > 0 {
+			continue // The pair stands for no change of the object.
+		}
+		for _, f := range result.Findings {
+			if f.Object == nil || !users[f.Object.Reference()] || shown.hasFinding(f) {
+				continue
+			}
+			isError := f.Severity == model.Error
+			if isError {
+				review.harm = cmp.Or(review.harm, "if this one applies, "+f.Rule+" reports: "+f.Message)
+				f.Severity = model.Warning
+			}
+			if isError || f.Object.Reference() == o.Reference {
+				out.warnings = append(out.warnings, f)
+			}
+		}
+		out.reviews[o] = review
+	}
+}
+
+// gatedHarmOf is harmOf, but also counts a scale-down that needs an approval.
+func gatedHarmOf(p verdict.Pool) harm {
+	if p.GatedScaleDown != nil {
+		return machinesDeleted
+	}
+	return harmOf(p.Rollout)
+}
+
+func describeHarm(p verdict.Pool) string {
+	effect := " may roll"
+	switch {
+	case p.How == rollout.Deleted:
+		effect = " may be deleted"
+	case p.GatedScaleDown != nil:
+		effect = " may lose machines to a scale-down"
+	case p.Replaces():
+		effect = " rolls"
+	}
+	if cause := p.Summary(); cause != "" {
+		effect += " (" + cause + ")"
+	}
+	return "if this one applies, " + verdict.Title(p.Rollout) + effect
+}
+
+// shownResults are the verdicts and findings for the first definitions, which the report shows anyway.
+type shownResults struct {
+	mgmt        management.Cluster
+	pools       map[verdict.Key]verdict.Pool
+	severities  map[ruleAndObject]model.Severity
+	nodeContent map[model.Reference]bool
+}
+
+func newShownResults(main mgmtResult) shownResults {
+	shown := shownResults{
+		mgmt:        main.mgmt,
+		pools:       indexPools(main.Pools(main.mgmt.Desired, main.mgmt.Base)),
+		severities:  map[ruleAndObject]model.Severity{},
+		nodeContent: nodeContent(main.mgmt.Scope),
+	}
+	for _, f := range main.Findings {
+		if key := ruleAndObjectOf(&f); shown.severities[key] != model.Error {
+			shown.severities[key] = f.Severity
+		}
+	}
+	return shown
+}
+
+func (s shownResults) hasFinding(f model.Finding) bool {
+	severity, found := s.severities[ruleAndObjectOf(&f)]
+	return found && (severity == model.Error || f.Severity != model.Error)
+}
+
+// hasHarm reports whether the pool's own verdict, and so its approval, already stands for what a further definition does.
+func (s shownResults) hasHarm(p verdict.Pool, o *apply.Outcome) bool {
+	own, hasVerdict := s.pools[verdict.KeyOf(p.Rollout)]
+	if !hasVerdict || gatedHarmOf(own) < gatedHarmOf(p) {
+		return false
+	}
+	first := s.mgmt.Scope.Outcome(o.Reference)
+	switch changed := syncplan.LastManifest(o); {
+	case len(o.OnlyFor) > 0, own.How == rollout.Deleted:
+		return true
+	case first == nil: // The verdict was given without any definition.
+		return len(o.RenderedInHead) > 0 && !slices.ContainsFunc(p.Because, func(c rollout.Cause) bool { return slices.Contains(o.RenderedInHead[0].Files(), c.File) })
+	case s.nodeContent[o.Reference]: // A verdict does not quote the data.
+		return haveSameData(changed, syncplan.LastManifest(first)) || len(o.Old) > 0 && haveSameData(changed, o.Old[0])
+	case o.Group == wellknown.HyperShiftGroup:
+		return effectOn(own) == effectOn(p)
+	}
+	return true // The rules of Cluster API say themselves that a verdict depends on conflicting definitions.
+}
+
+func haveSameData(a, b *model.Object) bool {
+	return !slices.ContainsFunc([]string{"data", "binaryData", "stringData"}, func(field string) bool {
+		return manifest.Canonical(a.Find(field)) != manifest.Canonical(b.Find(field))
+	})
+}
+
+// reviewsOf joins the reviews of all management clusters, since several may get one definition.
+func reviewsOf(mgmtResults []mgmtResult) map[*apply.Outcome]definitionReview {
+	all := map[*apply.Outcome]definitionReview{}
+	for _, evaluated := range mgmtResults {
+		for o, review := range evaluated.alternatives.reviews {
+			review.coverage = max(review.coverage, all[o].coverage)
+			review.harm = cmp.Or(all[o].harm, review.harm)
+			all[o] = review
+		}
+	}
+	return all
+}

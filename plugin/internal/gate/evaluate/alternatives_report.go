@@ -1,0 +1,111 @@
+package evaluate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A pool that only a further definition harms is reported as unknown, and its machines count towards the limit.
+// The approval of a pool records only the first definition of each object, so the changed object is approved in its
+// place. If no definition changes, as when a pool switches to a ConfigMap that is defined twice, the pool itself is.
+
+// possibleRollout is the verdict of a pool if a further definition applies.
+type possibleRollout struct {
+	pool       verdict.Pool
+	definition *apply.Outcome
+	// request is the approval that the change of the definition needs. It is nil if there is none.
+	request *approvalRequest
+}
+
+var dependsOnDefinition = wording.Phrase{
+	Key:  "it depends on which definition of %s %s applies",
+	Text: "it depends on which definition of %s %s applies",
+}
+
+func (r possibleRollout) reason() wording.Reason {
+	return dependsOnDefinition.With(r.definition.Kind, r.definition.Name)
+}
+
+// withPossibleRollouts adds the results of the alternatives to those of a management cluster. It leaves out the pools
+// that the approval of a changed object covers, and returns them in coveredPools.
+func withPossibleRollouts(evaluated mgmtResult, requests map[*apply.Outcome]*approvalRequest) mgmtResult {
+	var uncovered []possibleRollout
+	for _, r := range evaluated.alternatives.pools {
+		if r.request = requests[r.definition.Whole()]; r.request != nil && len(r.definition.OnlyFor) == 0 {
+			evaluated.coveredPools = append(evaluated.coveredPools, r)
+		} else {
+			uncovered = append(uncovered, r)
+		}
+	}
+	for _, r := range evaluated.addPossibleRollouts(uncovered, evaluated.mgmt.Desired, evaluated.mgmt.Base) {
+		pool := evaluated.mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout))
+		evaluated.NotEvaluated = append(evaluated.NotEvaluated, model.NotEvaluated{
+			ID: unaccountedID, Object: cmp.Or(pool, syncplan.LastManifest(r.definition)).Ref(), Because: r.reason().String(), How: reviewAdvice,
+		})
+	}
+	warnings := lists.GroupBy(evaluated.alternatives.warnings, func(f model.Finding) ruleAndObject { return ruleAndObjectOf(&f) })
+	for _, repeated := range warnings {
+		evaluated.Findings = append(evaluated.Findings, repeated[0])
+	}
+	return evaluated
+}
+
+// addPossibleRollouts replaces the verdicts that show no harm, and returns what it has put in their place. Any other
+// verdict stays, since approvals and baselines depend on it, but gets the largest size that is known.
+func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, snapshots ...*model.Snapshot) (added []possibleRollout) {
+	if len(possible) == 0 {
+		return nil
+	}
+	pools := v.Pools(snapshots...)
+	positions := map[verdict.Key]int{}
+	for i, p := range pools {
+		positions[verdict.KeyOf(p.Rollout)] = i
+	}
+
+	for _, r := range possible {
+		key := verdict.KeyOf(r.pool.Rollout)
+		i, isListed := positions[key]
+		if isListed && gatedHarmOf(pools[i]) != machinesStay {
+			if size, other := pools[i].Machines, r.pool.Machines; other != nil && (size == nil || *size < *other) {
+				pools[i].Machines = other
+			}
+			continue
+		}
+		if harmOf(r.pool.Rollout) != machinesStay {
+			r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
+		}
+		if isListed {
+			pools[i] = r.pool
+		} else {
+			positions[key], pools = len(pools), append(pools, r.pool)
+		}
+		added = append(added, r)
+	}
+	verdict.Sort(pools)
+	v.setPools(pools)
+	return added
+}
+
+// withCoveredPools adds the pools that are approved through a changed object. gated has the approvals of such objects.
+func withCoveredPools(v Verdicts, evaluated mgmtResult, gated *gate.Input) Verdicts {
+	reasons := map[*approvalRequest]string{}
+	for _, request := range lists.Distinct(lists.Map(evaluated.coveredPools, func(r possibleRollout) *approvalRequest { return r.request })) {
+		reasons[request] = gated.UnitApproval(*request).Reason
+	}
+	for _, causes := range lists.GroupBy(evaluated.coveredPools, func(r possibleRollout) verdict.Key { return verdict.KeyOf(r.pool.Rollout) }) {
+		if !slices.ContainsFunc(causes, func(r possibleRollout) bool { return reasons[r.request] == "" }) {
+			causes[0].pool.Allowed = reasons[causes[0].request]
+		}
+	}
+	v.addPossibleRollouts(evaluated.coveredPools, evaluated.mgmt.Desired, evaluated.mgmt.Base)
+	return v
+}
