@@ -10,7 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
@@ -78,7 +80,7 @@ func (out *alternativeResults) add(result mgmtResult, definitions []*apply.Outco
 			isUser := users[verdict.DefinitionOf(p.Rollout)] || users[verdict.ClusterOf(p.Rollout)]
 			isReached := slices.Contains(p.Inputs, o.Reference) || p.Upgrade != "" && result.controllers.Rolls(o.Reference)
 			if (isUser || isReached && len(o.OnlyFor) == 0) && !shown.hasHarm(p, o) {
-				review.harm = cmp.Or(review.harm, describeHarm(p))
+				review.harm = cmp.Or(review.harm, describeHarm(p, o))
 				out.pools = append(out.pools, possibleRollout{pool: p, definition: o})
 			}
 		}
@@ -110,7 +112,7 @@ func gatedHarmOf(p verdict.Pool) harm {
 	return harmOf(p.Rollout)
 }
 
-func describeHarm(p verdict.Pool) string {
+func describeHarm(p verdict.Pool, o *apply.Outcome) string {
 	effect := " may roll"
 	switch {
 	case p.How == rollout.Deleted:
@@ -120,10 +122,16 @@ func describeHarm(p verdict.Pool) string {
 	case p.Replaces():
 		effect = " rolls"
 	}
-	if cause := p.Summary(); cause != "" {
-		effect += " (" + cause + ")"
+	if edits := editsIn(o, p); len(edits) > 0 {
+		effect += " (" + edits[0].Describe() + ")"
 	}
 	return "if this one applies, " + verdict.Title(p.Rollout) + effect
+}
+
+// editsIn returns the causes of a verdict that lie in the files of a definition.
+func editsIn(o *apply.Outcome, p verdict.Pool) []rollout.Cause {
+	files := lists.FlatMap(o.RenderedInHead, func(head target.DeliveredObject) []string { return head.Files() })
+	return lists.Filter(p.Because, func(c rollout.Cause) bool { return slices.Contains(files, c.File) })
 }
 
 // shownResults are the verdicts and findings for the first definitions, which the report shows anyway.
@@ -165,7 +173,7 @@ func (s shownResults) hasHarm(p verdict.Pool, o *apply.Outcome) bool {
 	case len(o.OnlyFor) > 0, own.How == rollout.Deleted:
 		return true
 	case first == nil: // The verdict was given without any definition.
-		return len(o.RenderedInHead) > 0 && !slices.ContainsFunc(p.Because, func(c rollout.Cause) bool { return slices.Contains(o.RenderedInHead[0].Files(), c.File) })
+		return len(o.RenderedInHead) > 0 && len(editsIn(o, p)) == 0
 	case s.nodeContent[o.Reference]: // A verdict does not quote the data.
 		return haveSameData(changed, syncplan.LastManifest(first)) || len(o.Old) > 0 && haveSameData(changed, o.Old[0])
 	case o.Group == wellknown.HyperShiftGroup:

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -46,12 +47,7 @@ func withPossibleRollouts(evaluated mgmtResult, requests map[*apply.Outcome]*app
 			uncovered = append(uncovered, r)
 		}
 	}
-	for _, r := range evaluated.addPossibleRollouts(uncovered, evaluated.mgmt.Desired, evaluated.mgmt.Base) {
-		pool := evaluated.mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout))
-		evaluated.NotEvaluated = append(evaluated.NotEvaluated, model.NotEvaluated{
-			ID: unaccountedID, Object: cmp.Or(pool, syncplan.LastManifest(r.definition)).Ref(), Because: r.reason().String(), How: reviewAdvice,
-		})
-	}
+	evaluated.addPossibleRollouts(uncovered, evaluated.mgmt)
 	warnings := lists.GroupBy(evaluated.alternatives.warnings, func(f model.Finding) ruleAndObject { return ruleAndObjectOf(&f) })
 	for _, repeated := range warnings {
 		evaluated.Findings = append(evaluated.Findings, repeated[0])
@@ -59,13 +55,13 @@ func withPossibleRollouts(evaluated mgmtResult, requests map[*apply.Outcome]*app
 	return evaluated
 }
 
-// addPossibleRollouts replaces the verdicts that show no harm, and returns what it has put in their place. Any other
-// verdict stays, since approvals and baselines depend on it, but gets the largest size that is known.
-func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, snapshots ...*model.Snapshot) (added []possibleRollout) {
+// addPossibleRollouts replaces the verdicts that show no harm. Any other verdict stays, since approvals and
+// baselines depend on it, but gets the largest size that is known.
+func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, mgmt management.Cluster) {
 	if len(possible) == 0 {
-		return nil
+		return
 	}
-	pools := v.Pools(snapshots...)
+	pools := v.Pools(mgmt.Desired, mgmt.Base)
 	positions := map[verdict.Key]int{}
 	for i, p := range pools {
 		positions[verdict.KeyOf(p.Rollout)] = i
@@ -82,17 +78,17 @@ func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, snapshots ...
 		}
 		if harmOf(r.pool.Rollout) != machinesStay {
 			r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
+			about := cmp.Or(mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout)), syncplan.LastManifest(r.definition))
+			v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: reviewAdvice})
 		}
 		if isListed {
 			pools[i] = r.pool
 		} else {
 			positions[key], pools = len(pools), append(pools, r.pool)
 		}
-		added = append(added, r)
 	}
 	verdict.Sort(pools)
 	v.setPools(pools)
-	return added
 }
 
 // withCoveredPools adds the pools that are approved through a changed object. gated has the approvals of such objects.
@@ -106,6 +102,6 @@ func withCoveredPools(v Verdicts, evaluated mgmtResult, gated *gate.Input) Verdi
 			causes[0].pool.Allowed = reasons[causes[0].request]
 		}
 	}
-	v.addPossibleRollouts(evaluated.coveredPools, evaluated.mgmt.Desired, evaluated.mgmt.Base)
+	v.addPossibleRollouts(evaluated.coveredPools, evaluated.mgmt)
 	return v
 }

@@ -8,6 +8,8 @@
 //	evaluateManagementCluster
 //	               gives each of its pools a verdict (management_cluster.go), which relies on no
 //	               refusal that the user has accepted (acceptance.go)
+//	evaluateAlternatives
+//	               repeats that for the further definitions of a repeated name (alternatives.go)
 //	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //
@@ -37,6 +39,7 @@
 //	only_in_base.go, without_base.go                  input that lacks one side
 //	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change
 //	intermediate_states*.go                           a commit that reaches the cluster in steps
+//	alternatives*.go                                  the further definitions of a repeated name
 //	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
 //	acceptance.go, refusals.go, predictions.go        predicted errors, and the user's exceptions
 //	acceptance_*.go                                   what follows from accepting a refusal

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
@@ -26,7 +27,7 @@ func evaluateIntermediateStates(change *pipeline.Change, unrendered references.U
 	var out []intermediateVerdict
 	for _, state := range change.IntermediateStates {
 		kapp := newKapp(state.Change)
-		for _, scope := range state.Change.Scopes { // one for each management cluster
+		for _, scope := range scopesOfState(state, change) {
 			in, err := prepare(state.Change, scope, kapp, options)
 			if err != nil {
 				return nil, err
@@ -49,6 +50,22 @@ func evaluateIntermediateStates(change *pipeline.Change, unrendered references.U
 		}
 	}
 	return out, nil
+}
+
+// scopesOfState lists the management clusters of a state, and those of their alternatives that have a definition
+// which the head lacks. The others are judged with the head.
+func scopesOfState(state pipeline.IntermediateState, head *pipeline.Change) []*pipeline.Scope {
+	alternativesOf := func(s *pipeline.Scope) []pipeline.Alternative { return s.Alternatives }
+	inHead := lists.FlatMap(lists.FlatMap(head.Scopes, alternativesOf), func(a pipeline.Alternative) []*apply.Outcome { return a.Definitions })
+	isOnlyInState := func(o *apply.Outcome) bool {
+		return !slices.ContainsFunc(inHead, func(other *apply.Outcome) bool {
+			return other.Reference == o.Reference && slices.EqualFunc(other.Desired, o.Desired, manifest.Equal)
+		})
+	}
+	further := lists.FilterMap(lists.FlatMap(state.Change.Scopes, alternativesOf), func(a pipeline.Alternative) (*pipeline.Scope, bool) {
+		return a.Scope, slices.ContainsFunc(a.Definitions, isOnlyInState)
+	})
+	return slices.Concat(state.Change.Scopes, further)
 }
 
 // intermediateVerdict is a pool that may lose machines in an intermediate state.
