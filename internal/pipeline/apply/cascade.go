@@ -53,6 +53,7 @@ type deletions struct {
 	crdsByGroup map[string][]*Outcome
 	// definitions has every deleted object, but only those of Flux and Argo CD are looked up.
 	definitions map[definitionKey]*Outcome
+	targets     func() targetContents
 }
 
 // definitionKey identifies a Flux or Argo CD object together with the unit that delivers it.
@@ -66,6 +67,7 @@ func findDeletions(outcomes []*Outcome) deletions {
 		namespaces:  map[string][]*Outcome{},
 		crdsByGroup: map[string][]*Outcome{},
 		definitions: map[definitionKey]*Outcome{},
+		targets:     lazyTargetContents(outcomes),
 	}
 	for _, o := range outcomes {
 		if !o.Action.mayDelete() {
@@ -132,7 +134,7 @@ func (d deletions) addNamespaceOrCRD(o *Outcome) {
 }
 
 // deleteWithNamespaceOrCRD deletes an existing object along with its Namespace, or the definition of its
-// kind, in the same target.
+// kind. That is certain only within one target.
 func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 	if len(o.Old) == 0 {
 		return
@@ -140,8 +142,12 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 
 	for _, container := range d.containersOf(o) {
 		o.mayLoseContainer = true
-		if container.Action.isMoreSevereThan(o.Action) {
-			o.Action = container.Action
+		action := container.Action
+		if container.Target != o.Target {
+			action = MayDelete
+		}
+		if action.isMoreSevereThan(o.Action) {
+			o.Action = action
 			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)
 			o.Container = container
 			o.DeletionRemedy = cmp.Or(container.DeletionRemedy, KeepAdvice(container))
@@ -152,7 +158,12 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 // containersOf returns the Namespace and the definition of the kind of an object, if they may be deleted.
 func (d deletions) containersOf(o *Outcome) []*Outcome {
 	ofKind := lists.Filter(d.crdsByGroup[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
-	return lists.Filter(slices.Concat(d.namespaces[o.Namespace], ofKind), func(c *Outcome) bool { return c.Target == o.Target })
+	return lists.Filter(slices.Concat(d.namespaces[o.Namespace], ofKind), func(c *Outcome) bool { return d.mayReach(c, o) })
+}
+
+// mayReach reports whether a Namespace or CRD may be in the cluster of an object.
+func (d deletions) mayReach(container, o *Outcome) bool {
+	return container.Target == o.Target || len(o.RenderedInBase) > 0 && d.targets().mayReach(container, o.RenderedInBase[0].Unit)
 }
 
 // deleteWithUnit deletes an object along with the HelmRelease, Kustomization or Application that applied it.

@@ -137,7 +137,7 @@ func (p *definitionPairer) pairByUsers() {
 				continue
 			}
 			if successors := p.successorsOf(base, after, u, users); len(successors) > 0 {
-				p.add(base, p.equalOrFirst(successors, base))
+				p.pairWithSuccessors(base, successors, before)
 			} else if describesMachines(e) || !slices.ContainsFunc(e.RenderedInHead, hasController) {
 				isLost[base] = true
 			}
@@ -165,6 +165,22 @@ func (p *definitionPairer) successorsOf(base DeliveredObject, after []DeliveredO
 		}
 		return !describesMachines(p.entry) && revision.Within(folderOf(base), folderOf(head))
 	})
+}
+
+// pairWithSuccessors takes an added definition with equal content for the removed one, moved. Otherwise the user may get
+// any of the successors, so each whose content it could not get before is judged.
+func (p *definitionPairer) pairWithSuccessors(base DeliveredObject, successors, before []DeliveredObject) {
+	isMoved := func(head DeliveredObject) bool { return p.haveEqualContent(base, head) && slices.Contains(p.added, head) }
+	if i := slices.IndexFunc(successors, isMoved); i >= 0 {
+		p.add(base, successors[i])
+		return
+	}
+	p.add(base, p.equalOrFirst(successors, base))
+	for _, head := range successors {
+		if !p.haveEqualContent(p.equalOrFirst(before, head), head) {
+			p.add(base, head)
+		}
+	}
 }
 
 // mayReach reports whether an added definition may give an existing user what it could not get before.

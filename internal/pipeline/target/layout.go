@@ -139,6 +139,16 @@ func (u *Unit) Root() *Unit {
 	return top
 }
 
+// HaveSeparateRoots reports whether two units are below different installations of Flux, or below different roots of
+// one name. A cluster has only one of each.
+func HaveSeparateRoots(a, b *Unit) bool {
+	rootOfA, rootOfB := a.Root(), b.Root()
+	if rootOfA == nil || rootOfB == nil || rootOfA == rootOfB {
+		return false
+	}
+	return rootOfA.ID == rootOfB.ID || rootOfA.Bootstrap && rootOfB.Bootstrap
+}
+
 // distinguishingFolders lists the outermost folders that tell units apart:
 // envs/eu and envs/us for envs/eu/pools and envs/us/pools.
 func distinguishingFolders(units []*Unit) []string {

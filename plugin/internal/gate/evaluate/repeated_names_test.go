@@ -69,18 +69,22 @@ func TestSitesThatRepeatAConfigMap(t *testing.T) {
 		"a label on the second passes": {
 			change: sides{east + west, east + poolIn("sites/west") + with(tuningIn("sites/west", "nosmt"), "  namespace: fleet\n", "  namespace: fleet\n  labels: {a: b}\n")},
 		},
-		"a new site with its own values passes":       {change: adding(east+west, siteWith("sites/south", "debug")), says: "no existing pool gets"},
-		"also if it sorts first":                      {change: adding(east+west, siteWith("sites/alder", "debug"))},
-		"but not beside a pool without its own":       {change: adding(withoutOwn, siteWith("sites/south", "debug")), blocked: ifApplied},
-		"new values in a folder without pools":        {change: adding(east+west, tuningIn("zones", "debug")), blocked: ifApplied},
-		"a sample of existing values passes":          {change: adding(east+west, tuningIn("examples", "nosmt"))},
-		"the values of west in the folder of east":    {change: adding(east+west, file("sites/east/z.yaml", tuningWith("nosmt"))), blocked: ifApplied},
-		"removing a sample that sorts first passes":   {change: removing(east+west, tuningIn("examples", "debug"))},
-		"renaming the first site passes":              {change: sides{east + west, strings.ReplaceAll(east, "sites/east", "sites/z") + west}},
-		"moving all sites passes":                     {change: sides{east + west, strings.ReplaceAll(east+west, "sites/", "regions/")}},
-		"swapping their values on the way does not":   {change: sides{east + west, siteWith("regions/east", "nosmt") + siteWith("regions/west", "quiet")}, blocked: "rollout/not-"},
-		"a new site does not replace a removed file":  {change: sides{east + west, east + poolIn("sites/west") + siteWith("sites/south", "nosmt")}, blocked: "the change deletes this object"},
-		"falling back on the values of a parent":      {change: removing(east+poolIn("sites/west")+tuningIn("sites", "quiet"), tuningIn("sites/west", "nosmt")), blocked: ifApplied},
+		"a new site with its own values passes":      {change: adding(east+west, siteWith("sites/south", "debug")), says: "no existing pool gets"},
+		"also if it sorts first":                     {change: adding(east+west, siteWith("sites/alder", "debug"))},
+		"but not beside a pool without its own":      {change: adding(withoutOwn, siteWith("sites/south", "debug")), blocked: ifApplied},
+		"new values in a folder without pools":       {change: adding(east+west, tuningIn("zones", "debug")), blocked: ifApplied},
+		"a sample of existing values passes":         {change: adding(east+west, tuningIn("examples", "nosmt"))},
+		"the values of west in the folder of east":   {change: adding(east+west, file("sites/east/z.yaml", tuningWith("nosmt"))), blocked: ifApplied},
+		"removing a sample that sorts first passes":  {change: removing(east+west, tuningIn("examples", "debug"))},
+		"renaming the first site passes":             {change: sides{east + west, strings.ReplaceAll(east, "sites/east", "sites/z") + west}},
+		"moving all sites passes":                    {change: sides{east + west, strings.ReplaceAll(east+west, "sites/", "regions/")}},
+		"swapping their values on the way does not":  {change: sides{east + west, siteWith("regions/east", "nosmt") + siteWith("regions/west", "quiet")}, blocked: "rollout/not-"},
+		"a new site does not replace a removed file": {change: sides{east + west, east + poolIn("sites/west") + siteWith("sites/south", "nosmt")}, blocked: "the change deletes this object"},
+		"falling back on the values of a parent":     {change: removing(east+poolIn("sites/west")+tuningIn("sites", "quiet"), tuningIn("sites/west", "nosmt")), blocked: ifApplied},
+		"merging the sites beside a saved copy": {
+			change:  sides{east + west + file("saved.yaml", tuningWith("nosmt")), poolIn("sites/east") + poolIn("sites/west") + file("saved.yaml", tuningWith("nosmt")) + tuningIn("shared", "quiet")},
+			blocked: "rollout/not-",
+		},
 		"a removal and an edit are both named":        {change: sides{east + west + siteWith("sites/z", "a"), east + poolIn("sites/west") + siteWith("sites/z", "b")}, blocked: "it also changes in sites/z/tuning.yaml"},
 		"a move that takes the values of the sample":  {change: sides{tuningIn("examples", "debug") + west, tuningIn("examples", "debug") + poolIn("sites/west") + file("sites/west/new.yaml", tuningWith("debug"))}, blocked: ifApplied},
 		"the limit on machines counts possible pools": {change: replacing(east+west, "nosmt", "debug"), option: limits(gate.Limits{MaxMachines: new(5)}), blocked: "it is unknown whether this change replaces the machines of NodePool"},
@@ -116,10 +120,16 @@ func TestACopyBesideWhatAControllerApplies(t *testing.T) {
 		chart := released(tunedNodePool+tuningWith("{{ .Values."+key+" }}"), "values: {"+key+": quiet}")
 		return regexp.MustCompile(`version: [\d.]+`).ReplaceAllString(chart, "version: "+version)
 	}
+	twoRoots := file("infra/app.yaml", application("namespaces", "namespaces", "")) + file("namespaces/all.yaml", banner) +
+		file("clusters/app.yaml", application("pools", "pools", "")) + file("pools/all.yaml", web)
 	handedOver := applied(web) + file("flux/more.yaml", kustomization("more", "more", "")) + file("more/all.yaml", banner+namespace)
 	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"does not hide a handover of the Namespace": {
 			change:  sides{copied(namespace) + applied(web+namespace), copied(namespace) + handedOver},
+			blocked: notKnown, says: "web: rolls unknown Deleted",
+		},
+		"does not part a pool from its Namespace": {
+			change:  removing(twoRoots+copied(web), file("namespaces/fleet.yaml", namespace)),
 			blocked: notKnown, says: "web: rolls unknown Deleted",
 		},
 		"is not the place of the finding": {
