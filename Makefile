@@ -74,8 +74,8 @@ test-argocd:
 test-helm-controller: build
 	@hack/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
 
-# Reverts, exceptions and split commits, derived from every case that compares two revisions,
-# and random histories of 100 pull requests each.
+# Reverts, exceptions, split commits, repeated names and other layouts, derived from every case that
+# compares two revisions, and random histories of 100 pull requests each.
 HISTORIES ?= 6
 laws:
 	go test ./plugin/e2e/check -run '^TestHistory' -timeout 120m -args -history-seed $(SEED) -histories $(HISTORIES) -pull-requests 100

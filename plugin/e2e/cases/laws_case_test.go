@@ -42,8 +42,12 @@ type lawCase struct {
 
 // testLaw checks a law on a seeded sample, and on the named cases, which are known to need the law.
 func testLaw(t *testing.T, law func(lawCase), named ...string) {
-	all := casetest.Select(t, 200, func(c casetest.Case) bool { return c.Git && baseRefArgs(c) != nil })
-	all = sweep.Shuffled(fmt.Sprint(*seed), all, casetest.Case.String)
+	testLawOnSample(t, *lawSample, law, named...)
+}
+
+// testLawOnSample is testLaw with a sample of the given size. The size 0 takes all cases.
+func testLawOnSample(t *testing.T, size int, law func(lawCase), named ...string) {
+	all := shuffledLawCases(t, fmt.Sprint(*seed))
 	for _, name := range named {
 		require.True(t, slices.ContainsFunc(all, func(c casetest.Case) bool { return c.Name == name }), "no case %s", name)
 	}
@@ -52,19 +56,28 @@ func testLaw(t *testing.T, law func(lawCase), named ...string) {
 	t.Cleanup(func() { t.Logf("%d trials", total.Load()) })
 	for i, found := range all {
 		isNamed := slices.Contains(named, found.Name)
-		if *lawSample > 0 && i >= sweep.Size(*lawSample) && !isNamed {
+		if size > 0 && i >= sweep.Size(size) && !isNamed {
 			continue
 		}
 		t.Run(found.Name, func(t *testing.T) {
 			t.Parallel()
 			c := readLawCase(t, found)
+			// This also runs if the law skips the case.
+			defer func() {
+				total.Add(c.trials.Load())
+				if isNamed {
+					assert.Positive(t, c.trials.Load(), "the law no longer applies to this case")
+				}
+			}()
 			law(c)
-			total.Add(c.trials.Load())
-			if isNamed {
-				assert.Positive(t, c.trials.Load(), "the law no longer applies to this case")
-			}
 		})
 	}
+}
+
+// shuffledLawCases returns the cases that compare two revisions, in an order that depends on the key.
+func shuffledLawCases(t *testing.T, key string) []casetest.Case {
+	all := casetest.Select(t, 200, func(c casetest.Case) bool { return c.Git && baseRefArgs(c) != nil })
+	return sweep.Shuffled(key, all, casetest.Case.String)
 }
 
 // baseRefArgs returns the first command line that checks the work tree against a revision, or nil.
@@ -82,6 +95,8 @@ func readLawCase(t *testing.T, found casetest.Case) lawCase {
 		t: t, name: found.Name, trials: new(atomic.Int64),
 		before: readFiles(t, filepath.Join(found.Dir, "before")),
 		after:  readFiles(t, filepath.Join(found.Dir, "after")),
+
+		inputFlags: inputFlagsOf(found),
 	}
 	definition, err := load(found.Dir)
 	require.NoError(t, err)
@@ -93,15 +108,19 @@ func readLawCase(t *testing.T, found casetest.Case) lawCase {
 			t.Skip("a derived revision could turn on downloads")
 		}
 	}
+	return c
+}
 
+func inputFlagsOf(found casetest.Case) []string {
+	var flags []string
 	args := baseRefArgs(found)
 	for i, arg := range args {
 		switch arg {
 		case "-f", "-k", "--source", "--unrelated", "--ignore", "--set", "--crds", "--lookup", "--now":
-			c.inputFlags = append(c.inputFlags, arg, args[i+1])
+			flags = append(flags, arg, args[i+1])
 		}
 	}
-	return c
+	return flags
 }
 
 // expect counts one trial of a law.
@@ -154,6 +173,10 @@ type gateAnswer struct {
 	errors, predictions []string
 	// These are pools and other subjects, as "Kind/name".
 	unapproved, replaced, deleted []string
+	// machines is the size of the pools that roll or may roll, which counts towards --max-machines.
+	machines int
+	// manualFolders are the folders that no Flux or Argo CD object applies.
+	manualFolders []string
 }
 
 func (a gateAnswer) passes() bool { return a.Code == 0 }
@@ -169,19 +192,27 @@ func (a gateAnswer) blocksReplacement() bool {
 func (a gateAnswer) mentions(text string) bool { return bytes.Contains(a.Stdout, []byte(text)) }
 
 func (c lawCase) check(base, head revisionFiles) gateAnswer {
-	result := gateAnswer{answer: c.run(base, head, "check", "--require-approval", "-o", "json").answer}
+	return parseGateAnswer(c.t, c.run(base, head, "check", "--require-approval", "-o", "json").answer)
+}
+
+func parseGateAnswer(t *testing.T, printed answer) gateAnswer {
+	result := gateAnswer{answer: printed}
 	if len(result.Stdout) == 0 {
 		return result
 	}
 	var report struct {
-		Rollouts, NodePools []struct{ Kind, Name, Pool, Rolls, How string }
-		Findings            []struct {
+		Rollouts, NodePools []struct {
+			Kind, Name, Pool, Rolls, How string
+			Machines                     int
+		}
+		Units    []struct{ Kind, Name string }
+		Findings []struct {
 			Rule, Severity, Subject string
 			Suppressed              any
 			Object                  struct{ Kind, Name string }
 		}
 	}
-	require.NoError(c.t, json.Unmarshal(result.Stdout, &report))
+	require.NoError(t, json.Unmarshal(result.Stdout, &report))
 
 	for _, f := range report.Findings {
 		if f.Severity != "error" || f.Suppressed != nil && f.Suppressed != false {
@@ -202,6 +233,14 @@ func (c lawCase) check(base, head revisionFiles) gateAnswer {
 			result.deleted = append(result.deleted, name)
 		case verdict.How == "Replace" && verdict.Rolls == "yes":
 			result.replaced = append(result.replaced, name)
+		}
+		if verdict.Rolls != "no" {
+			result.machines += verdict.Machines
+		}
+	}
+	for _, unit := range report.Units {
+		if (unit.Kind == "Manifests" || unit.Kind == "Kustomize") && !slices.Contains(result.manualFolders, unit.Name) {
+			result.manualFolders = append(result.manualFolders, unit.Name)
 		}
 	}
 	return result
