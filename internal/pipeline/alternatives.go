@@ -37,7 +37,7 @@ func (p *partition) addAlternatives(s *Scope, key target.Key, hasSeveralEnvironm
 		return
 	}
 	var groups []*definitionGroup
-	for _, definitions := range groupByFolder(p.definitionsForRules(s, key)) {
+	for _, definitions := range groupByFolder(append(p.definitionsForRules(s, key), apply.IfHelmSwitches(s.orderedOutcomes)...)) {
 		i := slices.IndexFunc(groups, func(g *definitionGroup) bool { return g.canTake(definitions) })
 		switch {
 		case i >= 0:
@@ -65,6 +65,9 @@ func (p *partition) addAlternatives(s *Scope, key target.Key, hasSeveralEnvironm
 // definitionsForRules lists the changed definitions that the scope hides, and whose effect only the rules can tell.
 // The effect of the others, such as an add-on or a host, shows in their own manifests.
 func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outcome {
+	if len(p.repeated) == 0 {
+		return nil
+	}
 	hidden := lists.Filter(p.hiddenDefinitions(s, key), func(o *apply.Outcome) bool {
 		visible := s.outcomes[o.Reference]
 		isDeletedAnyway := visible != nil && mayBeDeleted(visible) && mayBeDeleted(o)

@@ -38,8 +38,8 @@ func (c *Change) scopes() []*Scope {
 		s.markUnreported() // those that the user did not ask about
 		if len(p.repeated) > 0 {
 			p.addFurther(s, key)
-			p.addAlternatives(s, key, hasSeveralEnvironments)
 		}
+		p.addAlternatives(s, key, hasSeveralEnvironments)
 
 		if key != outermostScope && !s.reportsAnything() {
 			continue

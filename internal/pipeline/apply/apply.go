@@ -54,6 +54,8 @@ type Outcome struct {
 	// Further has an outcome for each of the entry's further definitions. In those, Of is the outcome of the entry.
 	Further []*Outcome
 	Of      *Outcome
+	// AssumesHelmSwitch is true for a result of IfHelmSwitches.
+	AssumesHelmSwitch bool
 
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why wording.Reason

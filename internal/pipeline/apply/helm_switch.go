@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -37,7 +38,9 @@ func SwitchNeedsHelm3(u *target.Unit) bool {
 }
 
 // differencesInHelm3 lists the fields of pools that Helm 3 renders in another way.
-func differencesInHelm3(u *target.Unit) []string {
+func differencesInHelm3(u *target.Unit) []string { return lists.Map(editsInHelm3(u), edit.String) }
+
+func editsInHelm3(u *target.Unit) []edit {
 	if !u.MayDifferInHelm3() {
 		return nil
 	}
@@ -45,13 +48,41 @@ func differencesInHelm3(u *target.Unit) []string {
 	if !renders {
 		return nil
 	}
-	return lists.Map(slices.Collect(maps.Keys(editsOfPools(u, objects, u.Objects))), edit.String)
+	return slices.Collect(maps.Keys(editsOfPools(u, objects, u.Objects)))
+}
+
+// mayBringOtherHelm reports whether the change may switch the Helm of a unit, although no switch is known.
+func mayBringOtherHelm(u *target.Unit) bool { return u.HelmSwitch != nil && !changesHelm(u) }
+
+// IfHelmSwitches returns further outcomes for the objects that HelmSwitchGaps is about, so that the rules can name the
+// pools at risk and count their machines.
+func IfHelmSwitches(outcomes []*Outcome) (possible []*Outcome) {
+	editsByUnit := map[*target.Unit][]edit{}
+	for _, o := range outcomes {
+		if len(o.RenderedInHead) == 0 || len(o.Old) == 0 || !mayBringOtherHelm(o.RenderedInHead[0].Unit) {
+			continue
+		}
+		u := o.RenderedInHead[0].Unit
+		if _, known := editsByUnit[u]; !known {
+			editsByUnit[u] = slices.Concat(editsInHelm3(u), editsInHelm3(u.OtherSide))
+		}
+		isAboutObject := func(e edit) bool {
+			return e.object == o.Reference || e.object.Name == "" && e.object.GroupKind == o.GroupKind
+		}
+		if slices.ContainsFunc(editsByUnit[u], isAboutObject) {
+			switched := *o
+			switched.Of, switched.Further, switched.AssumesHelmSwitch = o, nil, true
+			switched.WhyMayChange = wording.Unstored("the change can bring another version of Helm, which renders " + o.Kind + " " + o.Name + " differently")
+			possible = append(possible, &switched)
+		}
+	}
+	return possible
 }
 
 // HelmSwitchGaps returns a gap if the pools of a unit depend on the version of Helm, and the change may
 // switch it. For example, it upgrades one of two installations, or to Flux 2.8, which may have an early Helm 4.
 func HelmSwitchGaps(u *target.Unit) []render.Gap {
-	if u.HelmSwitch == nil || changesHelm(u) {
+	if !mayBringOtherHelm(u) {
 		return nil
 	}
 	fields := lists.SortedUnique(slices.Concat(differencesInHelm3(u), differencesInHelm3(u.OtherSide)))

@@ -129,6 +129,12 @@ func (p *definitionPairer) pairByUsers() {
 		}
 	}
 
+	if len(p.removed) == 0 && !slices.ContainsFunc(e.RenderedInBase, hasController) {
+		for _, head := range lists.Filter(p.added, hasController) {
+			p.add(DeliveredObject{}, head) // Nothing shows that anybody has applied the plain files.
+		}
+	}
+
 	users := p.users().of(e)
 	for _, u := range users.existing {
 		before, after := nearest(e.RenderedInBase, u.folderInBase), nearest(e.RenderedInHead, u.folderInHead)
@@ -170,7 +176,9 @@ func (p *definitionPairer) successorsOf(base DeliveredObject, after []DeliveredO
 // pairWithSuccessors takes an added definition with equal content for the removed one, moved. Otherwise the user may get
 // any of the successors, so each whose content it could not get before is judged.
 func (p *definitionPairer) pairWithSuccessors(base DeliveredObject, successors, before []DeliveredObject) {
-	isMoved := func(head DeliveredObject) bool { return p.haveEqualContent(base, head) && slices.Contains(p.added, head) }
+	isMoved := func(head DeliveredObject) bool {
+		return p.haveEqualContent(base, head) && slices.Contains(p.added, head)
+	}
 	if i := slices.IndexFunc(successors, isMoved); i >= 0 {
 		p.add(base, successors[i])
 		return

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
@@ -27,23 +28,54 @@ type possibleRollout struct {
 	request *approvalRequest
 }
 
+// requestIndex has the approvals that changed objects and units need.
+type requestIndex struct {
+	byOutcome map[*apply.Outcome]*approvalRequest
+	byUnit    map[*target.Unit]*approvalRequest
+}
+
+func indexRequests(changes []Change) requestIndex {
+	index := requestIndex{byOutcome: map[*apply.Outcome]*approvalRequest{}, byUnit: map[*target.Unit]*approvalRequest{}}
+	for _, c := range changes {
+		if c.needed != nil {
+			index.byOutcome[c.outcome], index.byUnit[c.unit] = &c.needed.request, &c.needed.request
+		}
+	}
+	return index
+}
+
+// of returns the approval that covers the pools which a definition harms, or nil.
+func (index requestIndex) of(definition *apply.Outcome) *approvalRequest {
+	switch {
+	case len(definition.OnlyFor) > 0:
+		return nil
+	case definition.AssumesHelmSwitch:
+		return index.byUnit[definition.RenderedInHead[0].Unit]
+	}
+	return index.byOutcome[definition.Whole()]
+}
+
 var dependsOnDefinition = wording.Phrase{
 	Key:  "it depends on which definition of %s %s applies",
 	Text: "it depends on which definition of %s %s applies",
 }
 
 func (r possibleRollout) reason() wording.Reason {
+	if r.definition.AssumesHelmSwitch {
+		return r.definition.WhyMayChange
+	}
 	return dependsOnDefinition.With(r.definition.Kind, r.definition.Name)
 }
 
 // withPossibleRollouts adds the results of the alternatives to those of a management cluster. It leaves out the pools
 // that the approval of a changed object covers, and returns them in coveredPools.
-func withPossibleRollouts(evaluated mgmtResult, requests map[*apply.Outcome]*approvalRequest) mgmtResult {
+func withPossibleRollouts(evaluated mgmtResult, requests requestIndex) mgmtResult {
 	var uncovered []possibleRollout
 	for _, r := range evaluated.alternatives.pools {
-		if r.request = requests[r.definition.Whole()]; r.request != nil && len(r.definition.OnlyFor) == 0 {
+		switch r.request = requests.of(r.definition); {
+		case r.request != nil:
 			evaluated.coveredPools = append(evaluated.coveredPools, r)
-		} else {
+		case !r.definition.AssumesHelmSwitch: // The gap of the release decides whether that passes.
 			uncovered = append(uncovered, r)
 		}
 	}
@@ -77,7 +109,9 @@ func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, mgmt manageme
 			continue
 		}
 		if harmOf(r.pool.Rollout) != machinesStay {
-			r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
+			if !r.definition.AssumesHelmSwitch { // Such a verdict is unknown for this very reason.
+				r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
+			}
 			about := cmp.Or(mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout)), syncplan.LastManifest(r.definition))
 			v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: reviewAdvice})
 		}

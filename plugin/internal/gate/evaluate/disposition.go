@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
@@ -75,6 +76,8 @@ type Change struct {
 	// outcome is what the sync does to all definitions of that object. It is nil for input that needed no rendering.
 	outcome    *apply.Outcome
 	precedence precedence
+	// unit is set if a unit changed.
+	unit *target.Unit
 	// dataChange is set if that object is a ConfigMap or Secret.
 	dataChange *objectChange
 	// managementCluster has the object: see model.Finding.

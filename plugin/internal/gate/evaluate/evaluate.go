@@ -70,7 +70,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
-	requests := requestsByOutcome(objects)
+	requests := indexRequests(changes)
 	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
 
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.

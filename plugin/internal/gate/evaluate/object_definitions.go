@@ -67,14 +67,3 @@ func precedenceOf(c *objectChange) precedence {
 	}
 	return plainDefinition
 }
-
-// requestsByOutcome finds the approval that each changed object needs.
-func requestsByOutcome(objects []Change) map[*apply.Outcome]*approvalRequest {
-	requests := map[*apply.Outcome]*approvalRequest{}
-	for _, c := range objects {
-		if c.needed != nil {
-			requests[c.outcome] = &c.needed.request
-		}
-	}
-	return requests
-}

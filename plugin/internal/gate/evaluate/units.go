@@ -58,7 +58,7 @@ func entriesOfRenderedUnits(change *pipeline.Change, listed unitSet) []Change {
 func unitEntry(u *target.Unit, at model.Position, d Disposition, reason string) Change {
 	return Change{
 		Type: Unit, Kind: u.Kind, Namespace: u.Namespace, Name: cmp.Or(u.Name, at.File), Target: u.Environment,
-		Disposition: d, Reason: reason, Position: at,
+		Disposition: d, Reason: reason, Position: at, unit: u,
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -32,21 +33,20 @@ func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []
 
 // unreadParts lists the skipped kinds that pools and Clusters refer to outside Cluster API's groups.
 func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
+	referrers := lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return kinds.ObjectsWithParts(s.Desired, s.Base) })
+	if change.ChangedOnly { // A management cluster has no scope if only skipped objects change in it.
+		for _, u := range headAndBaseUnits(change) {
+			referrers = append(referrers, lists.Map(u.Objects, func(o *render.Object) *model.Object { return o.Object })...)
+		}
+	}
+
 	var out []kinds.Link
 	seen := map[model.GroupKind]bool{}
-	for _, s := range change.Scopes {
-		for _, o := range kinds.ObjectsWithParts(s.Desired, s.Base) {
-			for _, part := range kinds.Parts(o) {
-				if seen[part.GroupKind] {
-					continue
-				}
-
-				seen[part.GroupKind] = true
-				if part.HasForeignGroup() && !wasRead(part.GroupKind) {
-					out = append(out, linkToKind(part))
-				}
-			}
+	for _, part := range lists.FlatMap(referrers, kinds.Parts) {
+		if !seen[part.GroupKind] && part.HasForeignGroup() && !wasRead(part.GroupKind) {
+			out = append(out, linkToKind(part))
 		}
+		seen[part.GroupKind] = true
 	}
 	return out
 }
