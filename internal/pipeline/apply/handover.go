@@ -42,9 +42,7 @@ func (options Options) effectOfHandover(base target.DeliveredObject, head []targ
 
 // effectOfAdoption handles an object that moves to another unit. The old unit may delete it first.
 func (options Options) effectOfAdoption(base target.DeliveredObject, adopter *target.Unit) effect {
-	// A unit that moves to another folder can look like a removed and a new one. To the cluster, they are one.
-	isSameDefinition := base.Unit.OtherSide == nil && adopter.ID == base.Unit.ID
-	if isSameDefinition {
+	if target.IsSameDefinition(base.Unit, adopter) {
 		return effect{}
 	}
 
@@ -52,7 +50,11 @@ func (options Options) effectOfAdoption(base target.DeliveredObject, adopter *ta
 	if !withoutAdoption.action.mayDelete() {
 		return effect{}
 	}
-	return effect{MayDelete, deletedBeforeAdoption.With(withoutAdoption.why, adopter.String())}
+	adopterName := adopter.String()
+	if base.Unit.OtherSide == nil && adopter.ID == base.Unit.ID {
+		adopterName = "another " + adopterName // The reason has just said that the first is removed.
+	}
+	return effect{MayDelete, deletedBeforeAdoption.With(withoutAdoption.why, adopterName)}
 }
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.

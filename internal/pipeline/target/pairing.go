@@ -11,6 +11,7 @@ func (c *Comparison) pairUnits() {
 	for _, keyOf := range pairingRules {
 		c.pairBy(keyOf)
 	}
+	c.findSuccessors()
 }
 
 // pairingKey is what two units must have in common to be paired. A rule leaves the other fields empty.

@@ -141,11 +141,17 @@ func possibleRenames(head, base []DeliveredObject) []*rename {
 		arrivalsByName[m.Reference()] = append(arrivalsByName[m.Reference()], m)
 	}
 
+	// Two folders that each had the same root are two clusters, so one cannot be the other's new name.
+	roots := namesByFolder(lists.Filter(base, func(m DeliveredObject) bool { return m.Object == m.Unit.Definition }))
+
 	renames := map[[2]string]*rename{}
 	for _, was := range departures {
 		for _, now := range arrivalsByName[was.Reference()] {
 			from := was.Unit.Target.Folder
 			to := now.Unit.Target.Folder
+			if roots.areSeparate(from, to) {
+				continue
+			}
 			pair := [2]string{from, to}
 			if renames[pair] == nil {
 				renames[pair] = &rename{from: from, to: to, oldCount: left[from], newCount: arrived[to]}

@@ -105,6 +105,8 @@ type Unit struct {
 	hiddenBy *Unit
 	// counterpart links a Kustomization that applies itself with its folder, on the side where that does not build.
 	counterpart *Unit
+	// successors lists what a top-level definition of the base may have become; see IsSameDefinition.
+	successors func() []*Unit
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
