@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -69,26 +70,42 @@ func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int 
 	return signs
 }
 
-// replacesMoreMachines reports whether the downloads reveal a certain rollout, deletion or scale-down.
+// replacesMoreMachines reports whether the downloads reveal a certain rollout or scale-down, or a possible deletion.
 func replacesMoreMachines(withoutDownloads, withDownloads *evaluate.Result) bool {
-	type effect struct {
-		pool        verdict.Key
-		folder, how string
-		rolls       rollout.Answer
-		shrinks     bool
+	known := lossesOf(withoutDownloads)
+	for loss := range lossesOf(withDownloads) {
+		if !known[loss] {
+			return true
+		}
 	}
-	effectOf := func(p verdict.Pool) effect {
-		return effect{verdict.KeyOf(p.Rollout), p.Folder, p.How, p.Rolls, p.ScaledDown > 0}
+	return false
+}
+
+// machineLoss is a way in which a pool loses machines.
+type machineLoss struct {
+	pool                  verdict.Key
+	folder, how           string
+	rolls                 rollout.Answer
+	shrinks, mayBeDeleted bool
+}
+
+func lossesOf(result *evaluate.Result) map[machineLoss]bool {
+	// A pool that certainly rolls keeps that verdict, and only a note says that it may be deleted too.
+	hasRemovalNote := map[model.Reference]bool{}
+	for _, note := range result.NotEvaluated {
+		if note.ID == model.RemovalNoteID && note.Object != nil {
+			hasRemovalNote[note.Object.Reference()] = true
+		}
 	}
 
-	known := map[effect]bool{}
-	for _, p := range withoutDownloads.Pools() {
-		known[effectOf(p)] = true
-	}
-	return slices.ContainsFunc(withDownloads.Pools(), func(p verdict.Pool) bool {
+	losses := map[machineLoss]bool{}
+	for _, p := range result.Pools() {
+		mayBeDeleted := p.How == rollout.Deleted || hasRemovalNote[verdict.DefinitionOf(p.Rollout)] || hasRemovalNote[verdict.ClusterOf(p.Rollout)]
 		// NeedsApproval excludes an empty pool, and a rollout that was already under way.
-		startsReplacing := (p.Replaces() || p.Unpruned) && gate.NeedsApproval(*p.Rollout)
-		losesMachines := startsReplacing || p.ScaledDown > 0
-		return losesMachines && !known[effectOf(p)]
-	})
+		startsReplacing := (p.Replaces() || p.Unpruned || mayBeDeleted) && gate.NeedsApproval(*p.Rollout)
+		if startsReplacing || p.ScaledDown > 0 {
+			losses[machineLoss{verdict.KeyOf(p.Rollout), p.Folder, p.How, p.Rolls, p.ScaledDown > 0, mayBeDeleted}] = true
+		}
+	}
+	return losses
 }
