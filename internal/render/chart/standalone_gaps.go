@@ -113,21 +113,36 @@ func unreachedTemplateGap(file string, line int, digest string) render.Gap {
 }
 
 // addUnusedValuesGaps adds a gap for each file with which a script may install a chart that makes
-// machines: values files inside the chart, and files elsewhere whose keys are mostly the chart's.
+// machines: values files inside the chart, and files elsewhere whose keys are mostly the chart's. A chart that
+// installs a controller gets one only for a file that moves, because a variant shows the edit of any other.
 func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	g := r.Graph
-	if !c.facts.content.Has(manifest.Clusters | manifest.Machines) {
-		return
-	}
 	testValuesDir := path.Join(dir, "ci") // the convention of Helm's chart-testing tool
 	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, testValuesDir) })
-	outside := looseValuesOf(g).withMostKeysIn(c.topLevelKeys())
-	for _, name := range lists.SortedUnique(append(inside, outside...)) {
+	var files []string
+	if c.mentionsPoolKinds() {
+		files = slices.Concat(inside, looseValuesOf(g).withMostKeysIn(c.topLevelKeys()))
+	} else {
+		files = lists.Filter(inside, func(name string) bool { return mayMove(g, dir, name) && c.seemsToInstallController() })
+	}
+	for _, name := range lists.SortedUnique(files) {
 		digest := valuesFileDigest(g, name)
 		r.RecordPossibleInput(digest) // An edit of the file alone must get the chart rendered, or the gap would not show.
 		r.RecordInCacheKey(name)
 		r.AddGap(unusedValuesGap(name, digest))
 	}
+}
+
+// mayMove reports whether the other revision lacks a values file of the chart in dir, and has a file in its stead:
+// one of the same name elsewhere, or another values file of that chart.
+func mayMove(g *render.Graph, dir, name string) bool {
+	if g.Other == nil || g.Other.IsFile(name) {
+		return false
+	}
+	return slices.ContainsFunc(g.Other.Files("."), func(other string) bool {
+		isAlike := path.Base(other) == path.Base(name) || revision.Within(other, dir) && isValuesFile(dir, other)
+		return isAlike && !g.Tree.IsFile(other)
+	})
 }
 
 type (
