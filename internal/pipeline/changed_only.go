@@ -91,7 +91,7 @@ func sourcesAndValuesOfUnits(units []*target.Unit) map[model.Reference]bool {
 // Whether that passes depends on what the pools of all other units refer to.
 func changesUnrenderedPart(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
-		if u.OtherSide != nil && slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal) { // The gap is unchanged.
+		if u.OtherSide != nil && render.KeepsGap(u.OtherSide.Unit, u.Unit, gap) { // The gap is unchanged.
 			continue
 		}
 		// --ignore and --unrelated excuse a part, unless it is known to contain or patch objects.

@@ -88,6 +88,14 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 		return true, r.renderInitialUnits(c.Mode)
 	}
 
+	// A unit may read another definition of a name than the nearest, and the change may edit that one.
+	if edits := c.candidatesToRender(); len(edits) > 0 {
+		if err := render.RenderCandidates(edits); err != nil {
+			return false, err
+		}
+		return true, r.renderInitialUnits(c.Mode)
+	}
+
 	// Charts were rendered with Helm 4. Render those again for which the cluster's Helm 3 would differ.
 	units := apply.UnitsNeedingHelm3(c.Units.Head)
 	if c.mayUpgradeFluxOrArgoCD() {

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Gap is a unit, or a part of one, that could not be rendered. For example, without --fetch this
@@ -42,6 +43,9 @@ type Gap struct {
 	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
 
+	// poolNamespace is set for a pool or cluster without a usable name. It has a * for each unknown part.
+	poolNamespace string
+
 	kustomize kustomizeDetails
 	// possibleSources is set if the sources of ungenerated Applications can be listed.
 	possibleSources func() []PossibleSource
@@ -50,11 +54,18 @@ type Gap struct {
 // Equal reports whether two gaps stand for the same output.
 func (gap Gap) Equal(other Gap) bool {
 	a, b := gap.Digests, other.Digests
-	if a.ownedFiles != b.ownedFiles || a.edits != b.edits {
+	if a.ownedFiles != b.ownedFiles || a.edits != b.edits || a.blankVariables != b.blankVariables {
 		return false
 	}
 	hasSameEffect := a.Effect != "" && a.Effect == b.Effect
 	return hasSameEffect || a.Inputs == b.Inputs
+}
+
+// KeepsGap reports whether a unit has as many gaps that equal one of its other revision as that revision has. If only
+// one of two equal gaps remains, the objects of the other are gone.
+func KeepsGap(u, otherRevision *Unit, gap Gap) bool {
+	remaining := len(lists.Filter(u.Gaps, gap.Equal))
+	return remaining > 0 && remaining >= len(lists.Filter(otherRevision.Gaps, gap.Equal))
 }
 
 // GapItem is something that the ungenerated Applications of an ApplicationSet may apply: one object of a
@@ -115,6 +126,8 @@ type GapDigests struct {
 	formerUnreadFiles string
 	// edits covers the kustomize patches that may apply to the part.
 	edits string
+	// blankVariables covers the variables of a nameless object that have blank values, and so leave no trace in Inputs.
+	blankVariables string
 }
 
 // kustomizeDetails are set only for the gaps of a kustomize build.

@@ -37,6 +37,10 @@ type Graph struct {
 	claims claimIndex
 	// index finds the objects that units look up, such as the ConfigMap above.
 	index objectIndex
+	// applicationSets has the definitions of each ApplicationSet, as of the last index.
+	applicationSets map[ID][]*node
+	// chosen has the content of each candidate that a unit reads instead of the nearest; see candidates.go.
+	chosen map[choice]string
 	// nodesByKey keeps the node of a unit from round to round.
 	nodesByKey map[nodeKey]*node
 	// exported are the units that Units returned since the graph last changed.
@@ -80,6 +84,7 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 		Input:        in.withDefaults(),
 		ctx:          ctx,
 		nodesByKey:   map[nodeKey]*node{},
+		chosen:       map[choice]string{},
 		variablesKey: fmt.Sprintf("%q", in.Variables),
 	}
 
@@ -158,7 +163,7 @@ func (g *Graph) expandUntilStable() error {
 		if slices.ContainsFunc(g.defined, (*node).looksUpValues) {
 			g.renderValueSuppliers()
 		}
-		g.index = newObjectIndex(g)
+		g.index, g.applicationSets = newObjectIndex(g), g.applicationSetsByID()
 		topUnits := g.claims.selectTopUnits(g.children(g.discovered))
 		if slices.Equal(topUnits, g.topUnits) && !slices.ContainsFunc(g.defined, g.needsPlanning) {
 			return g.ctx.Err()

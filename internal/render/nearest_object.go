@@ -17,13 +17,52 @@ import (
 // ranked by how near their provider, the unit that outputs them, is to the requester. The result has
 // several objects if the nearest ones differ.
 func (g *Graph) findNearest(requester *node, ref model.Reference) []providedObject {
+	var found []providedObject
+	for _, definitions := range g.definitionsByName(requester, ref) {
+		found = append(found, g.usedOf(requester, ref, definitions)...)
+	}
+	return g.withoutDuplicates(found)
+}
+
+// definitionsByName returns the definitions of each object that a unit reads under a key. Only ClusterSecrets stands
+// for several objects.
+func (g *Graph) definitionsByName(requester *node, ref model.Reference) [][]providedObject {
+	switch {
+	case len(g.index[ref]) == 0:
+		return nil
+	case ref == ClusterSecrets:
+		return g.clusterSecretsByName(requester)
+	}
+	return [][]providedObject{g.index[ref]}
+}
+
+// nameOf returns the name that one list of definitionsByName defines.
+func nameOf(ref model.Reference, definitions []providedObject) model.Reference {
+	if ref != ClusterSecrets {
+		return ref
+	}
+	explicit := slices.IndexFunc(definitions, hasOwnNamespace)
+	return manifest.SecretOf(definitions[max(explicit, 0)].Object.Object)
+}
+
+// usedOf returns the nearest definitions of one name, unless RenderCandidates has chosen another, or none.
+func (g *Graph) usedOf(requester *node, ref model.Reference, definitions []providedObject) []providedObject {
+	if len(g.chosen) > 0 {
+		content, isChosen := g.chosen[choice{placeOf(requester), ref, nameOf(ref, definitions)}]
+		chosen := lists.Filter(definitions, func(p providedObject) bool { return isChosen && g.contentOf(p) == content })
+		if isRemoved := isChosen && content == ""; isRemoved || len(chosen) > 0 {
+			return g.nearestOf(requester, chosen)
+		}
+	}
+	return g.nearestOf(requester, definitions)
+}
+
+// nearestOf returns the definitions of the highest rank.
+func (g *Graph) nearestOf(requester *node, definitions []providedObject) []providedObject {
 	var best []providedObject
 	bestScore := ruledOut
-	for _, p := range g.index[ref] {
+	for _, p := range definitions {
 		score := g.rankProvider(requester, p)
-		if ref == ClusterSecrets {
-			score = min(score, lowestRank) // an ApplicationSet reads all cluster Secrets, not only the nearest
-		}
 		if score == ruledOut || score < bestScore {
 			continue
 		}
@@ -32,10 +71,18 @@ func (g *Graph) findNearest(requester *node, ref model.Reference) []providedObje
 		}
 		best = append(best, p)
 	}
-	return g.withoutDuplicates(best)
+	return best
 }
 
 type contentKey struct{ model.Value }
+
+// contentOf returns the canonical text of a definition, or "" for the zero value.
+func (g *Graph) contentOf(p providedObject) string {
+	if p.Object == nil {
+		return ""
+	}
+	return OncePerGraph(g, contentKey{p.Value}, func() string { return manifest.Canonical(p.Value) })
+}
 
 // withoutDuplicates keeps the first of the objects that have the same name and content.
 func (g *Graph) withoutDuplicates(objects []providedObject) []providedObject {
@@ -45,7 +92,7 @@ func (g *Graph) withoutDuplicates(objects []providedObject) []providedObject {
 	type identity struct{ name, content string }
 	seen := map[identity]bool{}
 	return lists.Filter(objects, func(p providedObject) bool {
-		id := identity{p.Name, OncePerGraph(g, contentKey{p.Value}, func() string { return manifest.Canonical(p.Value) })}
+		id := identity{p.Name, g.contentOf(p)}
 		isFirst := !seen[id]
 		seen[id] = true
 		return isFirst
@@ -61,18 +108,22 @@ const (
 	lowestRank = 1
 )
 
+// Each of these parts of a rank outweighs all before it. Shared parent folders add 1 each, and only break ties.
+const (
+	appliedByController = 1 << (iota + 10)
+	sameTopUnit
+	sameCluster
+	sameFile
+)
+
+// withoutDistance drops the part of a rank that counts shared parent folders.
+func withoutDistance(rank int) int { return rank - rank%appliedByController }
+
 // rankProvider scores how likely it is that the requester means the object p.
 //
 // Units form trees. A root is a file or folder that was discovered in the repository. Below it are the units
 // that Flux or Argo CD objects define. The highest of those, such as flux-system, is the top unit of its subtree.
 func (g *Graph) rankProvider(requester *node, p providedObject) int {
-	// Each of these outweighs all before it. Shared parent folders add 1 each, and only break ties.
-	const (
-		appliedByController = 1 << (iota + 10)
-		sameTopUnit
-		sameCluster
-		sameFile
-	)
 	provider := p.provider
 	score := lowestRank
 	isBesideRequester := provider == requester.parent && requester.isTopUnit()

@@ -74,6 +74,10 @@ func (out *Output) finish(namespace, digest string) {
 		gap, bad := Malformed(o.Object)
 		if bad && needsGap(o.GroupKind()) {
 			gap.Digests.Inputs = manifest.Hash(manifest.Canonical(o.Value))
+			gap.Digests.blankVariables = blankVariablesOf(o)
+			if kinds.OwnsMachines(o.GroupKind()) {
+				gap.poolNamespace, _ = ownUnknownNamespace(o)
+			}
 			out.Gaps = append(out.Gaps, gap)
 		}
 		return bad
@@ -88,6 +92,16 @@ func (out *Output) finish(namespace, digest string) {
 	for i := range out.Gaps {
 		out.Gaps[i].Digests.Inputs = cmp.Or(out.Gaps[i].Digests.Inputs, digest)
 	}
+}
+
+// blankVariablesOf tells a Cluster named ${EAST} from one named ${WEST}, if both variables are blank.
+func blankVariablesOf(o *Object) (texts string) {
+	for _, p := range o.Placeholders {
+		if p.Field == "metadata.name" && leavesNameBlank(p) {
+			texts += p.Name + " "
+		}
+	}
+	return texts
 }
 
 // needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App whose

@@ -71,13 +71,18 @@ func HiddenPoolNamespaces(u *Unit) (found []NamespacePattern) {
 		isAddOnChart := gap.Extent == OnlyListed && len(gap.Items) == 0
 		switch {
 		case gap.Excluded, u.Definition == nil, isAddOnChart:
+		case gap.poolNamespace != "":
+			found = append(found, NamespacePattern{Name: withUnknownPartsOf(u.Definition, gap.poolNamespace), Server: u.Destination})
 		case gap.possibleSources != nil:
 			found = append(found, lists.FlatMap(PossibleSources(gap), func(s PossibleSource) []NamespacePattern { return s.Render().PoolNamespaces })...)
 		case strings.Contains(u.Definition.Find("spec", "templatePatch").Text(), "namespace"):
 			found = append(found, NamespacePattern{Name: "*", IsAssumed: true})
 			fallthrough
 		case gap.Extent == AnyObjects:
-			found = append(found, NamespacePattern{Name: allActions.ReplaceAllString(DestinationNamespace(u), "*"), Server: u.Destination, IsAssumed: true})
+			written := allActions.ReplaceAllString(DestinationNamespace(u), "*")
+			name := withUnknownPartsOf(u.Definition, written)
+			hasPoolsInVariable := name != written && (u.ShowsPools() || u.ValuesShowMachines())
+			found = append(found, NamespacePattern{Name: name, Server: u.Destination, IsAssumed: !hasPoolsInVariable})
 		}
 	}
 	for i, namespace := range found {

@@ -98,6 +98,7 @@ func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 	for _, o := range outcomes {
 		before := o.Action
 		d.deleteWithNamespaceOrCRD(o)
+		d.mayDeleteWithUnknownNamespace(o)
 		for _, rendered := range o.RenderedInBase {
 			d.deleteWithUnit(o, rendered.Unit)
 		}
@@ -198,7 +199,8 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 	poolNamespaces := sync.OnceValue(func() []render.NamespacePattern { return render.HiddenPoolNamespaces(u.OtherSide.Unit) })
 	hasPools := func(o *Outcome) bool {
 		if u.Kind != manifest.ApplicationSet.Kind {
-			return o.Target == u.Target && o.Name == render.DestinationNamespace(u.Unit)
+			fits := func(n render.NamespacePattern) bool { return !n.IsAssumed && render.GlobsOverlap(n.Name, o.Name) }
+			return o.Target == u.Target && (o.Name == render.DestinationNamespace(u.Unit) || slices.ContainsFunc(poolNamespaces(), fits))
 		}
 		// The generators choose the destination. Pools that leave the set need an approval anyway.
 		reached := target.Key{Folder: u.Target.Folder, Destination: o.Target.Destination}

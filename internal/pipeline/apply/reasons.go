@@ -116,6 +116,10 @@ var (
 		Key:  "%s is removed: %s",
 		Text: "%s is removed because %s",
 	}
+	mayBeInRemovedNamespace = wording.Phrase{
+		Key:  "its namespace is unknown, and %s %s is removed: %s",
+		Text: "its namespace is unknown and may be the %s %s, which is removed because %s",
+	}
 	itsProject = wording.New(
 		"its Project",
 		"its namespace (an OpenShift Project)",

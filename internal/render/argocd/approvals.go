@@ -85,9 +85,9 @@ func (set *applicationSet) addFixedSourceToApproval() {
 // omits.
 func supplementSet(info *render.UnitInfo, supplements map[string]string) {
 	supplements["the content of its files"] = contentOfInputs(info)
-	for ref, secrets := range info.Lookups() {
+	for ref := range info.Lookups() {
 		if ref == render.ClusterSecrets {
-			supplements["the list of its clusters"] = metadataOfClusters(secrets)
+			supplements["the list of its clusters"] = metadataOfClusters(render.ClusterSecretsOfAllHubs(info))
 		}
 	}
 }

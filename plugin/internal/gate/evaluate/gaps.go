@@ -74,6 +74,7 @@ type gapFinder struct {
 }
 
 func (f *gapFinder) collectFromHead() {
+	candidateGaps := f.change.CandidateGaps()
 	for _, u := range f.change.Units.Head {
 		if !u.SelectedOnEitherSide() { // The user has not selected it.
 			continue
@@ -86,7 +87,7 @@ func (f *gapFinder) collectFromHead() {
 		}
 		gaps := u.Gaps
 		if !f.change.Live { // add the gaps that only the comparison of both revisions shows
-			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u), apply.HelmSwitchGaps(u))
+			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u), apply.HelmSwitchGaps(u), candidateGaps[u])
 		}
 		for _, gap := range gaps {
 			f.addHeadGap(u, gap)

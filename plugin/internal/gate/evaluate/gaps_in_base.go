@@ -9,13 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // addBaseGaps records what could not be rendered in the old revision of u, and is gone or different in the
 // new one. If a HelmRelease with a remote chart is removed, for example, its unknown objects may be pruned.
 func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
-		if hasEqualGap(headVersionOf(u), gap) {
+		if f.remainsInHead(u, gap) {
 			continue
 		}
 		if leavesOutputUsable(gap) && !f.baseHidesMachineChange(u, gap) {
@@ -42,6 +43,21 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		g.coveringDigest = f.digestWithoutDownloads(g)
 		f.add(g, describe)
 	}
+}
+
+// remainsInHead reports whether the head still has a gap of the base. If it has fewer equal gaps, those in the
+// files that keep theirs remain.
+func (f *gapFinder) remainsInHead(base *target.Unit, gap render.Gap) bool {
+	head := headVersionOf(base)
+	if head == nil {
+		return false
+	}
+	countInFile := func(u *target.Unit) int {
+		return len(lists.Filter(u.Gaps, func(other render.Gap) bool {
+			return gap.Equal(other) && f.change.WithoutRevision(other.File) == f.change.WithoutRevision(gap.File)
+		}))
+	}
+	return render.KeepsGap(head.Unit, base.Unit, gap) || countInFile(head) >= countInFile(base)
 }
 
 // isClosedByChange reports whether the change adds or repairs what the base lacks, so that the gap's own advice has

@@ -52,7 +52,15 @@ func findPoolNamespaces(change *pipeline.Change, machineKinds []kinds.Link) pool
 	objects := append(storedObjects(change), lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })...)
 	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
 		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
-		objects = append(objects, lists.Map(u.Objects, func(o *render.Object) *model.Object { return o.Object })...)
+		for _, o := range u.Objects {
+			objects = append(objects, o.Object)
+			if !isKindWithMachines(o.GroupKind(), machineKinds) || target.IsClusterctlTemplate(u, o) {
+				continue
+			}
+			if pattern, isUnknown := render.UnknownNamespace(u.Unit, o); isUnknown {
+				found = append(found, render.NamespacePattern{Name: pattern})
+			}
+		}
 	}
 	for _, o := range objects {
 		if isKindWithMachines(o.GroupKind(), machineKinds) {

@@ -1,0 +1,83 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// A HelmRelease may take its values from a ConfigMap that is defined twice, as a sample beside it and for real in
+// another folder. It is rendered with the nearest one, which does not show an edit of the other. So:
+//
+//	The change edits only the other one     The release is rendered with that, and its pools get verdicts.
+//	It also edits the release, or a pool    One render cannot show both, so the release gets a gap.
+
+// candidatesToRender lists the edited candidates that can take the place of the nearest definitions, because
+// that hides nothing else that the change does.
+func (c *Change) candidatesToRender() (edits []render.CandidateEdit) {
+	finder := new(render.CandidateFinder)
+	for _, u := range target.DeliveredUnits(c.Units.Head) {
+		ofUnit := c.candidateEdits(finder, u)
+		for _, sameName := range lists.GroupBy(ofUnit, func(e render.CandidateEdit) model.Reference { return e.Name }) {
+			e := sameName[0]
+			if e.CanRender() && (e.IsRemoval() || len(sameName) == 1 && c.changesOnlyCandidatesOf(u)) {
+				edits = append(edits, e)
+			}
+		}
+	}
+	return edits
+}
+
+// changesOnlyCandidatesOf reports whether the change leaves alone the rendered inputs of a unit, and every object
+// that describes machines. Such an object may affect pools that only the nearest definitions produce.
+func (c *Change) changesOnlyCandidatesOf(u *target.Unit) bool {
+	describesMachines := func(o *apply.Outcome) bool { return o.Changes() && manifest.ContentOf(o.GroupKind).Has(machineContent) }
+	return !u.Changed() && u.PossibleInputsDigest == u.OtherSide.PossibleInputsDigest && !slices.ContainsFunc(c.outcomes, describesMachines)
+}
+
+// candidateEdits lists the edits that the renders of a unit of the head do not show. It omits the removal of an
+// object that stays in the cluster.
+func (c *Change) candidateEdits(finder *render.CandidateFinder, head *target.Unit) []render.CandidateEdit {
+	if head.OtherSide == nil {
+		return nil
+	}
+	return lists.Filter(finder.Edits(head.OtherSide.Unit, head.Unit), func(e render.CandidateEdit) bool {
+		return !e.IsRemoval() || !slices.ContainsFunc(c.Units.Base, func(provider *target.Unit) bool {
+			removed, deliveredIt := e.RemovedObject(provider.Unit)
+			return deliveredIt && provider.Definition != nil && !apply.MayPrune(provider, removed)
+		})
+	})
+}
+
+// CandidateGaps returns the gaps of the head's units for the edited candidates that were not rendered.
+func (c *Change) CandidateGaps() map[*target.Unit][]render.Gap {
+	gaps := map[*target.Unit][]render.Gap{}
+	finder := new(render.CandidateFinder)
+	for _, u := range target.DeliveredUnits(c.Units.Head) {
+		edits := c.candidateEdits(finder, u)
+		mayHavePools := func() bool {
+			return u.Content.Has(machineContent) || target.MayDeliverPools(u, target.ShapesMachines(nil))
+		}
+		if len(edits) > 0 && mayHavePools() {
+			gaps[u] = []render.Gap{candidateGap(u, edits)}
+		}
+	}
+	return gaps
+}
+
+func candidateGap(u *target.Unit, edits []render.CandidateEdit) render.Gap {
+	definitions := lists.Map(edits, func(e render.CandidateEdit) string { return e.Name.Kind + " " + e.Name.Name + " in " + e.File() })
+	return render.Gap{
+		Position: u.Position(),
+		Reason:   "it reads an object that is defined more than once, and was not rendered with the change of the " + lists.JoinAtMost(definitions, 2),
+		Advice:   render.FinalAdvice("remove or rename the definitions that it does not read, or " + model.ReviewAdvice),
+		Digests:  render.GapDigests{Inputs: manifest.Hash(lists.SortedUnique(lists.Map(edits, render.CandidateEdit.Digest))...)},
+		Cause:    render.MattersIfChanged,
+		Excluded: target.IsFullyExcluded(u),
+	}
+}
