@@ -218,7 +218,7 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 	hasPools := func(o *Outcome) bool {
 		if u.Kind != manifest.ApplicationSet.Kind {
 			fits := func(n render.NamespacePattern) bool { return !n.IsAssumed && render.GlobsOverlap(n.Name, o.Name) }
-			return o.Target == u.Target && (o.Name == render.DestinationNamespace(u.Unit) || slices.ContainsFunc(poolNamespaces(), fits))
+			return d.targets().mayReach(o, u) && (o.Name == render.DestinationNamespace(u.Unit) || slices.ContainsFunc(poolNamespaces(), fits))
 		}
 		// The generators choose the destination. Pools that leave the set need an approval anyway.
 		reached := target.Key{Folder: u.Target.Folder, Destination: o.Target.Destination}

@@ -23,7 +23,7 @@ func (d deletions) mayDeleteWithUnknownNamespace(o *Outcome) {
 		}
 		for _, name := range slices.Sorted(maps.Keys(d.namespaces)) {
 			for _, namespace := range d.namespaces[name] {
-				if namespace.Target != o.Target || !render.GlobsOverlap(pattern, name) {
+				if !d.mayReach(namespace, o) || !render.GlobsOverlap(pattern, name) {
 					continue
 				}
 				o.mayLoseContainer = true
