@@ -56,7 +56,8 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }}
 
 // completionByCounters reports whether each set of counters shows a complete rollout. hasBoth is false
-// if the MachineDeployment has only one set. Where they are depends on its API version:
+// if the MachineDeployment has only one set. Both sets share status.replicas. Where the others are depends on
+// its API version:
 //
 //	API version  v1beta1 counters           v1beta2 counters
 //	v1beta1      status                     status.v1beta2 (the Native fields of Counters)
@@ -66,7 +67,7 @@ func completionByCounters(w *nodepool.Workload) (v1beta1Complete, v1beta2Complet
 	c := w.Counters
 	topLevelComplete := allEqualDesired(c, c.Updated, c.Total, c.Available)
 	if w.Object.Version() != "v1beta2" {
-		v1beta2Complete = allEqualDesired(c, c.NativeUpdated, c.NativeAvailable)
+		v1beta2Complete = allEqualDesired(c, c.NativeUpdated, c.Total, c.NativeAvailable)
 		return topLevelComplete, v1beta2Complete, c.HasNative
 	}
 
@@ -76,7 +77,7 @@ func completionByCounters(w *nodepool.Workload) (v1beta1Complete, v1beta2Complet
 	if updated == nil && available == nil {
 		return false, false, false
 	}
-	return allEqualDesired(c, updated, available), topLevelComplete, true
+	return allEqualDesired(c, updated, c.Total, available), topLevelComplete, true
 }
 
 // allEqualDesired reports whether all counts are present and equal spec.replicas.

@@ -34,6 +34,9 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if isDeletingOrUnsupported(p) || referencesNoSecret || bootHash.Is(refreshedHash) {
 		return
 	}
+	if p.Pass.PoolEdited != "" || p.Pass.InputEdited != "" {
+		return // The next reconcile may give the machines another Secret.
+	}
 	if !bootHash.Known {
 		out.Skip(missingWorkload(p))
 		return
