@@ -33,6 +33,10 @@ func (p *pool) change() Change {
 		out.How = p.rolloutMethod(effects)
 		effects = append(effects, p.delays()...)
 	}
+	if warning, mayRevert := p.inPlaceRevertWarning(effects); mayRevert {
+		effects = append(effects, warning)
+		out.Forecast = nil // It would promise that all nodes get the change.
+	}
 	if p.scalesToZeroByOmission() {
 		// The deletion outweighs all other effects, and replaces those that call the new size harmless.
 		others := lists.Filter(effects, func(e effect) bool { return e.kind != sizeEdit })
