@@ -18,6 +18,7 @@ func poolConstraints(p *Pool) []constraint {
 	out = append(out, updatePendingConstraints(p)...)
 	out = append(out, idleWorkloadHasCurrentTarget())
 	out = append(out, currentHashConstraints(p)...)
+	out = append(out, completedDriftConstraints(p)...)
 	return append(out, secretConstraints(p)...)
 }
 

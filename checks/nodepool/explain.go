@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -65,9 +66,9 @@ func (p *Pool) explainState() {
 	p.EffectiveHash = commonEffectiveHash(narrowed.possible)
 
 	// Tell the user which missing input would settle the state. That is pointless for a new pool: before its
-	// first Secrets exist, all states mean the same.
+	// first Secrets exist, all states mean the same. It is also pointless in an ordinary rollout.
 	unknowns := sync.OnceValue(func() []unknownInput { return unknownInputs(p) })
-	if p.State == Undetermined && !p.hasNoSecretsYet {
+	if p.State == Undetermined && !p.hasNoSecretsYet && !ordinary.IsRollout(p.Candidates) {
 		p.Decider = findDecider(p, unknowns, narrowed.possible)
 	}
 

@@ -32,7 +32,7 @@ type Explanation struct {
 	// Contradictions describe pieces of evidence that exclude each other.
 	Contradictions []string
 	// Decider is the missing fact that best tells the candidates apart. It is nil if the state is
-	// certain, or if the pool has no Secrets yet.
+	// certain, if the pool has no Secrets yet, or if only NewRollout and ContinuedRollout are possible.
 	Decider *Decider
 	// usesLastReconcile is true if the explanation depends on what the operator's last reconcile wrote.
 	usesLastReconcile bool

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -69,6 +70,9 @@ func (p *Pool) stateSentence() string {
 	case CompletedDrift:
 		return p.completedDriftSentence()
 	case Undetermined:
+		if ordinary.IsRollout(p.Candidates) {
+			return p.rolloutSentence()
+		}
 		return p.undeterminedSentence()
 	case Deleting:
 		return "" // Headline adds the health assessment, which describes the deletion

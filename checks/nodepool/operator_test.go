@@ -293,6 +293,14 @@ func (o *operator) returned() bool {
 	return false
 }
 
+// driftedAgain reports whether a further management-side change has ended CompletedDrift. Its three signs remain,
+// so the report names that state, and mentions this possibility.
+func (o *operator) driftedAgain() bool {
+	w := o.world()
+	completedToken := o.secrets[SecretName(TokenSecret, "workers", w.C)]
+	return Decide(w).State == ManagementDrift && w.D != w.C && completedToken != nil && !completedToken.marked
+}
+
 // dump writes the objects, leaving out what hide says.
 func (o *operator) dump(hide map[string]bool) string {
 	var b strings.Builder
@@ -387,7 +395,7 @@ func WithLessEvidence(t *testing.T, compare Comparison) {
 			for range 2 + o.r.IntN(8) {
 				o.step()
 			}
-			if !o.unsettled && !o.returned() {
+			if !o.unsettled && !o.returned() && !o.driftedAgain() {
 				states[checkSnapshot(t, seed, o, compare)]++
 			}
 		}

@@ -109,14 +109,14 @@ func TestSummaryOfARollout(t *testing.T) {
 	}
 
 	const (
-		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (possibly NewRollout) [NewRollout ContinuedRollout]"
+		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout) [NewRollout ContinuedRollout]"
 		selected = "kept for payload d19f3a58 for now; 6e02b7c4 expires (possibly NewRollout) [NewRollout ContinuedRollout SupersededRollout]"
 	)
 	for name, c := range map[string]struct {
 		edits      []string
 		want, hint string
 	}{
-		"a SecretList":            {edits: []string{"kind: List", "kind: SecretList"}, want: certain, hint: "newer objects"},
+		"a SecretList":            {edits: []string{"kind: List", "kind: SecretList"}, want: certain},
 		"a List of the namespace": {edits: withSecret("etcd-client-tls"), want: certain},
 		"selected Secrets":        {want: selected, hint: "all Secrets"},
 		"with the pull secret":    {edits: withSecret("pull-secret"), want: selected},

@@ -3,6 +3,7 @@ package nodepool
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
@@ -41,10 +42,11 @@ func unknownInputNotes(p *Pool, unknowns func() []unknownInput, possible []*poss
 	return out
 }
 
-// isCertain reports whether nothing in the explanation is unknown.
+// isCertain reports whether nothing that more input could show is unknown.
 func (p *Pool) isCertain() bool {
 	answers := []Answer{p.Outdated, p.Gates.Version, p.Gates.Config, p.Gates.Revert}
-	if p.State == Undetermined || slices.Contains(answers, Unknown) {
+	stateIsOpen := p.State == Undetermined && !ordinary.IsRollout(p.Candidates)
+	if stateIsOpen || slices.Contains(answers, Unknown) {
 		return false
 	}
 	return !slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })

@@ -1,9 +1,6 @@
 package hazards
 
-import (
-	"slices"
-	"testing"
-)
+import "testing"
 
 func TestRotationOverdue(t *testing.T) {
 	rotated := func(at string) []string { return []string{"2026-09-20T08:00:00Z", at} }
@@ -15,6 +12,6 @@ func TestRotationOverdue(t *testing.T) {
 		{name: "not recorded", manifest: sampleSettled, edits: rotated("\"\"")},
 		{name: "of a retired payload", manifest: sampleSettled + secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "last-token-generation-time: 2026-08-01T09:00:00Z")},
 		{name: "no secrets", manifest: samplePool + sampleWorkload, want: []string{"skip secrets"}},
-		{name: "no certain payload", manifest: sampleSettled, edits: append(slices.Clone(deployedB), drift...), want: []string{"skip current-hash"}},
+		{name: "no certain payload", manifest: sampleSettled, edits: eitherDrift, want: []string{"skip current-hash"}},
 	})
 }

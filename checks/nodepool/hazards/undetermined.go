@@ -2,6 +2,7 @@ package hazards
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -20,9 +21,16 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, ", observedGeneration: 4}", ", observedGeneration: 3}"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.State == nodepool.Undetermined && !p.HasNoSecretsYet() {
-		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p)))
+	if p.State != nodepool.Undetermined || p.HasNoSecretsYet() {
+		return
 	}
+
+	f := newFinding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p))
+	if ordinary.IsRollout(p.Candidates) {
+		f.Message = "the pool is in an ordinary rollout, and its state is NewRollout or ContinuedRollout: " + ordinary.Difference
+		f.Fix = &model.Fix{Description: "you do not need to do anything, and no further input tells the two states apart"}
+	}
+	out.Report(f)
 }}
 
 func undeterminedMessage(p *nodepool.Pool) string {

@@ -62,7 +62,7 @@ var descriptions = []Description{
 		"No object records which payload the HyperShift operator would generate now. " +
 			"If the operator keeps the same Secrets in all possible states, the table of pools shows the most usual state with " +
 			Mark + ". Otherwise the table shows unknown.",
-		"Run explain with the pool's name. The report says which input would decide between the states.",
+		"Run explain with the pool's name. If more input would decide between the states, the report says which. No input tells NewRollout from ContinuedRollout.",
 	},
 }
 

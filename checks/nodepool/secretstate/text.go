@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 )
 
 // For each ignition payload of a NodePool, HyperShift's operator has a token Secret and a user data Secret,
@@ -47,7 +48,11 @@ func (s Summary) Brief() string {
 
 // Footnote explains the Mark below a table: "NewRollout* may also be ContinuedRollout, with the same Secrets".
 func Footnote(states []nodepool.State) string {
-	return string(states[0]) + Mark + " " + Alternatives(states)
+	text := string(states[0]) + Mark + " " + Alternatives(states)
+	if ordinary.IsRollout(states) {
+		return text + "; they differ only by an upgrade of the operator during the rollout"
+	}
+	return text
 }
 
 // Alternatives names all states but the first: "may also be ContinuedRollout, with the same Secrets".
@@ -98,14 +103,17 @@ func retiredText(payloads []string, singular, plural string) []string {
 	return []string{fmt.Sprintf("%d payloads %s", len(payloads), plural)}
 }
 
-// stateSuffix names one state, because a list of them gives the reader nothing to act on. The possible states
-// are sorted by how common they are in general, so the first need not be the likeliest for this pool.
+// stateSuffix names one state, or the two of an ordinary rollout, because a longer list gives the reader nothing to
+// act on. The possible states are sorted by how common they are, so the first need not be the likeliest for this pool.
 func (s Summary) stateSuffix() string {
 	switch len(s.States) {
 	case 0:
 		return ""
 	case 1:
 		return " (" + string(s.States[0]) + ")"
+	}
+	if ordinary.IsRollout(s.States) {
+		return " (" + joinWithOr(s.States) + ")"
 	}
 	return " (possibly " + string(s.States[0]) + ")"
 }
@@ -118,11 +126,13 @@ func joinWithOr(states []nodepool.State) string {
 	return nodepool.JoinStates(states[:n-1]) + " or " + string(states[n-1])
 }
 
-// Meaning explains a known state. It is "" if several states are possible.
+// Meaning explains a known state. It is "" if several states are possible, except in an ordinary rollout.
 func (s Summary) Meaning() string {
 	switch {
 	case s.hasNoSecretsYet():
 		return "the operator stops before it creates the first Secrets and machines of this pool"
+	case ordinary.IsRollout(s.States):
+		return "this is an ordinary rollout. No object tells its two states apart: " + ordinary.Difference
 	case len(s.States) != 1:
 		return ""
 	}

@@ -47,7 +47,7 @@ func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 		Target:      nodePoolTarget(p),
 		Outdated:    outdatedMachines(p.Health()),
 		Secrets:     map[string]string{},
-		SecretState: secretStateText(secretstate.Of(p)),
+		SecretState: secretStateText(p),
 	}
 	// A verdict says what will become of one token or user-data Secret.
 	for _, v := range p.Verdicts {
@@ -58,9 +58,12 @@ func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 
 // secretStateText returns the state of a NodePool's Secrets. If the input fits several similar states,
 // they follow in parentheses, and otherwise any warning does.
-func secretStateText(s secretstate.Summary) string {
+func secretStateText(p *nodepool.Pool) string {
+	s := secretstate.Of(p)
 	hazard := secretstate.Hazard(s.States)
 	switch {
+	case p.State == nodepool.CompletedDrift && p.Hashes.Deployed.Set():
+		return s.Brief() + " (warning: do not leave the rollout stuck or paused: the token that new machines boot with is not renewed, and stops working within 11 hours)"
 	case s.Alike && len(s.States) > 1:
 		return s.Brief() + " (" + secretstate.Alternatives(s.States) + ")"
 	case hazard != "":

@@ -14,7 +14,7 @@ import (
 // keeps. An incomplete input can allow several states. That matters only if they keep different Secrets, and
 // the user is then told which input would decide it.
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
-	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
+	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide), completedDriftText(p)}
 
 	if !summary.Alike { // The states keep different Secrets.
 		sentences = append(sentences, howToBeSure(p, wide))
@@ -58,6 +58,21 @@ func deferredChangeText(p *nodepool.Pool, wide bool) string {
 		return what // the details say when it rolls out
 	}
 	return what + " Nodes get the new payload with your next edit of the pool's configuration or release."
+}
+
+// completedDriftText says what is at risk in CompletedDrift. Unless the user has given the operator's current
+// hash, that state is inferred from signs which can outlast it.
+func completedDriftText(p *nodepool.Pool) string {
+	if p.State != nodepool.CompletedDrift || !p.Hashes.Deployed.Set() {
+		return ""
+	}
+
+	risk := "The operator does not renew the token of payload " + p.Hashes.Deployed.Value + ", which new machines boot with, until this rollout completes. " +
+		"That token stops working within 11 hours, so do not pause the rollout or leave it stuck."
+	if _, assumed := p.Params.Assumed(p.Namespace, p.Name, nodepool.KeyHash); assumed {
+		return risk
+	}
+	return risk + " If HyperShift itself has changed the payload once more, which no object shows, the state is ManagementDrift, and the token is safe."
 }
 
 // hasUndecidedOldSecret reports whether the input may lack the machines that use a Secret which the
