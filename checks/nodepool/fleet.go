@@ -1,9 +1,8 @@
 package nodepool
 
 import (
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 // Fleet finds the objects that belong to each NodePool of a snapshot. Pools are linked on demand, and
@@ -43,5 +42,5 @@ func (f *Fleet) Claims(o *model.Object) bool {
 // ControlPlaneNamespace is where the operator keeps the control plane of a
 // HostedCluster. The rule is not reversible: several clusters can share one.
 func ControlPlaneNamespace(namespace, cluster string) string {
-	return namespace + "-" + strings.ReplaceAll(cluster, ".", "-")
+	return hosted.ControlPlaneNamespace(namespace, cluster)
 }

@@ -25,6 +25,8 @@ func (p *Pool) rolloutSentence() string {
 		return fmt.Sprintf("The rollout to payload %s continues; the next reconcile only writes the version to %s.", targetPayload, p.WorkloadName())
 	case p.State == WillRoll && workloadLost:
 		return fmt.Sprintf("%s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), targetPayload)
+	case reverted && writesWorkload == Yes && p.UpgradeType == "InPlace" && p.Hashes.Completed.Is(p.EffectiveHash):
+		return fmt.Sprintf("A change was reverted: the next reconcile returns to payload %s, but HyperShift does not restore the nodes that it has updated in place.", targetPayload)
 	case reverted && writesWorkload == Yes:
 		return fmt.Sprintf("A change was reverted: the next reconcile rolls the nodes back from payload %s to %s, which the last completed rollout delivered.", hashText(p.Hashes.Deployed.Value), targetPayload)
 	case switchesTemplate && writesWorkload != Yes:

@@ -2,6 +2,7 @@ package nodepool
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
@@ -84,7 +85,8 @@ func (p *Pool) machinesSeen() int {
 }
 
 // upToDateMachines corrects the counter of a MachineDeployment, which includes a new Machine only once it
-// has the condition UpToDate. Until then, the Machine would count as outdated.
+// has the condition UpToDate. Until then, the Machine would count as outdated. At the start of a rollout,
+// the counter also includes the old Machines for a moment.
 func (p *Pool) upToDateMachines(total *int) *int {
 	counted := p.Rollout.Updated
 	if !bothCounted(counted, total) {
@@ -106,7 +108,16 @@ func (p *Pool) upToDateMachines(total *int) *int {
 	})
 
 	inSet := max(len(machines), *cmp.Or(current[0].Counters.Total, new(0)))
-	return new(max(*counted, min(inSet-len(outdated), *total)))
+	atMost := max(0, *total-p.machinesOutside(current[0]))
+	return new(min(max(*counted, inSet-len(outdated)), atMost))
+}
+
+// machinesOutside counts the Machines of the pool's other MachineSets.
+func (p *Pool) machinesOutside(current *Workload) int {
+	return len(lists.Filter(p.Machines, func(m *Machine) bool {
+		owner, _ := ownerName(m.Object, "MachineSet")
+		return slices.ContainsFunc(p.Revisions, func(set *Workload) bool { return set != current && set.Object.Name == owner })
+	}))
 }
 
 func (p *Pool) hasAllMachines() bool {

@@ -52,8 +52,13 @@ func (b Block) fault(pool *model.Object, awaited *health.ControlPlaneUpgrade) he
 }
 
 // inPlaceFault returns the fault of a failed in-place upgrade. Its time comes from the pool's
-// condition, and its message preferably from the upgrader's annotation.
+// condition, and its message preferably from the upgrader's annotation. After a revert, the upgrader is idle,
+// and that annotation stays whatever becomes of the node.
 func (p *Pool) inPlaceFault() (health.Fault, bool) {
+	if p.inPlaceWasTakenBack() {
+		return health.Fault{}, false
+	}
+
 	f := health.Fault{Step: health.UpdateMachines, Object: p.Object, Remedy: "fix the error that the in-place upgrade reports; HyperShift retries the upgrade when the node is healthy"}
 	if w := p.Workload; w != nil {
 		if v := w.Object.Get("metadata", "annotations", AnnotationInPlaceFailed); v.Text() != "" {

@@ -26,6 +26,9 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 		c := causeAt(p.Object, "spec.release.image")
 		c.From = p.Versions.Completed.Value
 		c.To = p.Versions.Requested.Value
+		if c.By != nil && isAfterReleaseWasRequested(p, parseTime(c.By.At)) {
+			c.By.At = "" // A manager has one time for all its fields, so this is that of a later edit.
+		}
 		out = append(out, c)
 	}
 
@@ -38,6 +41,21 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 		out = append(out, configCauses(p, updatingConfig)...)
 	}
 	return withoutRepeats(out)
+}
+
+// isAfterReleaseWasRequested reports whether the operator was already deploying the requested release at that time.
+func isAfterReleaseWasRequested(p *nodepool.Pool, at time.Time) bool {
+	updating, _ := p.Conditions.Get(nodepool.UpdatingVersion)
+	if !updating.True() || updating.Changed.IsZero() || !p.Versions.Deployed.Is(p.Versions.Requested.Value) {
+		return false
+	}
+
+	// A second release leaves the condition True, so only its token shows when it was requested.
+	deployedAt := updating.Changed
+	if token, exists := p.Secret(nodepool.TokenSecret, p.Hashes.Deployed.Value); exists && token.Created.After(deployedAt) {
+		deployedAt = token.Created
+	}
+	return at.After(deployedAt.Add(operatorReactionTime))
 }
 
 // showsUpdate reports whether an update is unfinished. After a failed in-place upgrade, the status is False.

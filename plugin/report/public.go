@@ -150,7 +150,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	roots, quotesValues := []any{doc}, false
 	switch d := doc.(type) {
 	case *Explain:
-		roots = append(roots, explain.Assessments(d), explain.RowLines(d))
+		roots = append(roots, explain.Assessments(d), explain.RowLines(d), explain.StuckClusters(d))
 		quotesValues = explain.QuotesControllers(d)
 	case *Check:
 		roots = append(roots, check.Parts(d))

@@ -40,6 +40,10 @@ type (
 	InPlaceUpdate = tree.InPlaceUpdate
 	// InPlaceMachine is the state of one of them.
 	InPlaceMachine = tree.InPlaceMachine
+	// Payload is an ignition payload of a NodePool, with its release.
+	Payload = tree.Payload
+	// AbandonedUpdate is what remains of an update in place after a revert.
+	AbandonedUpdate = tree.AbandonedUpdate
 	// Relations is an index that the pools of a snapshot share.
 	Relations = tree.Relations
 	// Condition is the type behind nodepool.Condition.

@@ -35,7 +35,8 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
-	r.machineSteps = findMachineSteps(analysis.Steps, cmp.Or(diagnosis.Blamed, oldestWait.Blamed))
+	r.machineSteps = findMachineSteps(t, analysis.Steps, cmp.Or(diagnosis.Blamed, oldestWait.Blamed))
+	r.addInPlaceNotes(analysis)
 
 	// Tell the caller which further objects would explain more, and when a time limit ends next.
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
@@ -86,6 +87,7 @@ func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Re
 	// The report's copy of the input includes what the analysis has found.
 	in.Empty = analysis.Tree.WantsNoMachines
 	in.Holds = analysis.Holds
+	in.inPlaceUpdate = analysis.Tree.InPlaceUpdate
 
 	r := &Report{
 		Input:          in,

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -21,6 +22,10 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 		in.Ignore = []string{conditions.TopologyReconciled}
 		in.Faults = topologyFaults(cluster, all.Get(conditions.TopologyReconciled))
 	}
+	inner := innerCluster(cluster)
+	if inner.Name != "" {
+		in.Cluster, _ = s.Get(inner.GroupKind, inner.Namespace, inner.Name)
+	}
 	if in.Paused {
 		paused := Condition{Reason: "Paused", Message: "it is paused, so no pool is created"}
 		in.Holds = []Hold{{Kind: HoldPaused, Object: cluster, Condition: paused, Until: "the pause to end", Advice: "end the pause of the Cluster"}}
@@ -33,6 +38,10 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 	}
 
 	r := Assess(in, Plan{})
+	if inner.Name != "" && in.Cluster == nil && !s.Complete(inner.GroupKind, inner.Namespace) {
+		r.missingObjects = append(r.missingObjects, inner)
+	}
+
 	a := &r.Assessment
 	a.Summary = "The input has no pool of this cluster."
 	a.Rolling = false
@@ -50,10 +59,19 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 		a.Since = time.Time{}
 		a.WaitingFor = "its first pool"
 		a.Advice = []string{"the cluster itself reports no problem; if it has pools, add them to the input"}
+	case in.Deleting(): // It waits for its finalizers, and not for a pool.
 	case a.Health == Progressing, a.Health == Stuck:
 		a.WaitingFor = "its first pool"
 	}
 	return r
+}
+
+// innerCluster names the Cluster that a deleted HostedCluster waits for. It is zero for any other object.
+func innerCluster(o *model.Object) model.Reference {
+	if o.Kind != "HostedCluster" || !conditions.IsDeleting(o) {
+		return model.Reference{}
+	}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: hosted.ControlPlaneNamespace(o.Namespace, o.Name), Name: o.Find("spec", "infraID").Text()}
 }
 
 func topologyFaults(cluster *model.Object, c Condition) []Fault {

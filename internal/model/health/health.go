@@ -50,6 +50,7 @@ type Assessment struct {
 	wait                 Wait          // the oldest unfinished step that is not overdue yet
 	obstacle             *Obstacle     // what blocks a pool that does not fail yet
 	needsWorkloadCluster bool          // the cause may lie in the workload cluster, which was not read
+	revertNotes          []string      // those of Notes that are about a reverted update in place
 	observations         []Observation // all abnormal conditions and Events, once Observe has listed them
 	machines             []Machine     // the single Machines that the user asked about
 }

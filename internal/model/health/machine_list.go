@@ -49,7 +49,7 @@ func ListMachines(r *Report) []MachineState {
 		switch {
 		case r.failedToUpdate(m):
 			state.Rank = MachineInCause
-			state.Step, state.Since = "update failed", time.Time{}
+			state.Step, state.Since = updateFailed, time.Time{}
 		case step.isBlamed, slices.ContainsFunc(r.Assessment.Chain, func(l Link) bool { return l.Object == m }):
 			state.Rank = MachineInCause
 		case isInStep:

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
 // machineStep is the step that a Machine is in.
@@ -21,7 +22,7 @@ type machineStep struct {
 
 // findMachineSteps picks one step for each Machine that has any: the blamed one, which may be nil, or else an
 // overdue one.
-func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object]machineStep {
+func findMachineSteps(t *tree.Tree, found steps.Result, blamed *steps.Unmet) map[*model.Object]machineStep {
 	candidates := slices.Concat(found.OverdueOrBlocking, found.StillWaiting)
 	if blamed != nil {
 		candidates = slices.Insert(candidates, 0, *blamed)
@@ -46,8 +47,22 @@ func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object
 		}
 		byMachine[m.Object] = step
 	}
+
+	// Between its drain and its reboot, only a Node shows that it is being updated in place.
+	for _, m := range t.Machines {
+		if m.Node == nil || t.Strategy != InPlace || byMachine[m.Object].name != "" {
+			continue
+		}
+		if update := m.Node.NodeUpdate(); update.HasFailed() {
+			byMachine[m.Object] = machineStep{name: updateFailed, isOverdue: true}
+		} else if update.HasBegun() {
+			byMachine[m.Object] = machineStep{name: "updating"}
+		}
+	}
 	return byMachine
 }
+
+const updateFailed = "update failed"
 
 // awaitsIgnition reports whether a new Machine cannot be joining yet. Only its NodePool reports that the
 // ignition server has no payload, or that no machine has reached the server.
@@ -70,6 +85,8 @@ func shortStepName(unmet steps.Unmet) string {
 		return "new"
 	case unmet.SpecialCase == steps.InPlaceReboot:
 		return "rebooting"
+	case unmet.SpecialCase == steps.InPlaceDrain:
+		return "draining"
 	case unmet.SpecialCase == steps.WrongKubelet:
 		return "wrong kubelet"
 	case unmet.Step == steps.CreateInstance && unmet.Object.HasJoined():

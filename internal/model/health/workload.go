@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -53,6 +54,10 @@ func MachineNamespace(r *Report) string {
 // findings do not change. It returns what could not be read there, or nil.
 func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster.UnavailableError {
 	refined := r.reassessWith(w, find)
+	if r.Strategy == InPlace {
+		r.refineInPlaceUpdate(refined)
+	}
+
 	a := &r.Assessment
 	a.needsWorkloadCluster = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
@@ -90,15 +95,17 @@ func (r *Report) addWorkloadEvidence(analysis cause.Analysis, diagnosis, oldestW
 	isOnlyWaiting := oldestWait.Blamed != nil
 	switch {
 	case analysis.Tree.WorkloadCluster() == nil:
-		r.Assessment.needsWorkloadCluster = diagnosis.MayBeCausedInWorkloadCluster() || diagnosis.MayBeCausedByStorageDriver()
+		if diagnosis.MayBeCausedInWorkloadCluster() || diagnosis.MayBeCausedByStorageDriver() {
+			r.Assessment.needsWorkloadCluster = true
+		}
 	case isOnlyWaiting:
-		r.refineWait(find(r, analysis, oldestWait))
+		r.refineWait(*oldestWait.Blamed, find(r, analysis, oldestWait))
 	default:
 		r.refineCause(analysis.Tree, diagnosis, find(r, analysis, diagnosis))
 	}
 }
 
-func (r *Report) refineWait(evidence Evidence) {
+func (r *Report) refineWait(awaited steps.Unmet, evidence Evidence) {
 	r.addNotes(evidence)
 	if evidence.Cause == "" {
 		return
@@ -111,6 +118,10 @@ func (r *Report) refineWait(evidence Evidence) {
 		a.wait.Report = *evidence.Report
 	}
 	a.Notes = slices.Insert(a.Notes, 0, evidence.Cause)
+
+	if awaited.SpecialCase == steps.InPlaceDrain { // Of other drains, the Machine reports the obstacle.
+		a.obstacle = &Obstacle{Object: awaited.Object.Subject(), Sentence: evidence.Cause, Brief: "the drain of Node " + awaited.Object.Node.Name + " is blocked"}
+	}
 }
 
 func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence Evidence) {

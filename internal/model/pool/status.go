@@ -66,6 +66,8 @@ type Status struct {
 	// Observations lists everything abnormal in the pool's objects. It is set only if the report shows
 	// it.
 	Observations []health.Observation `json:"-"`
+	// RevertNotes are those of Notes that say what remains of a reverted update in place.
+	RevertNotes []string `json:"-"`
 	// Obstacle is what blocks a pool that does not fail yet, or nil.
 	Obstacle *health.Obstacle `json:"-"`
 	// Rollout is set only by the commands that watch pools, and Live only for their live view.
@@ -129,6 +131,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	}
 	s.Observations = health.ObservationsOf(a)
 	s.Obstacle = health.ObstacleOf(a)
+	s.RevertNotes = health.RevertNotes(a)
 	if cause, ok := a.Cause(); ok {
 		s.Cause = new(newCause(cause))
 		s.Chain = lists.Map(a.Chain[1:], newCause)
@@ -187,5 +190,6 @@ func (s Status) Redacted(redact func(string) string) Status {
 	s.Rollout.Target.Text = redact(s.Rollout.Target.Text)
 	s.Advice = lists.Map(s.Advice, redact)
 	s.Notes = lists.Map(s.Notes, redact)
+	s.RevertNotes = lists.Map(s.RevertNotes, redact)
 	return s
 }

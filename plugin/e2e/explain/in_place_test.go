@@ -97,6 +97,26 @@ func TestFailedUpdateInPlaceIsTheSameBeforeTheOperatorCopiesIt(t *testing.T) {
 	assert.Regexp(t, "(?i)"+failed, patient)
 }
 
+func TestBudgetThatRefusesADrainInPlaceIsNamedAtOnce(t *testing.T) {
+	const namespace = "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: payments}}"
+	hosted := fixture.Read(t, casetest.Dir(t, "in-place-drain-a")+"/hosted.yaml")
+
+	for name, test := range map[string]struct {
+		hosted    string
+		wantNamed bool
+	}{
+		"a complete dump":               {hosted: hosted + namespace, wantNamed: true},
+		"a dump without Namespaces":     {hosted: hosted, wantNamed: true},
+		"the budget allows an eviction": {hosted: textedit.All(hosted, "disruptionsAllowed: 0", "disruptionsAllowed: 1")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			page := explainRacks(t, "in-place-drain-a", replacing(), "--workload", "shop="+write(t, []string{test.hosted}), "--now", "2027-01-12T08:21:00Z")
+			assert.Regexp(t, `(?s)Progressing.*host-2 +4.22.1 +no +draining`, page)
+			assert.Equal(t, test.wantNamed, strings.Contains(page, "payments/ledger"), page)
+		})
+	}
+}
+
 func TestEndOfAnUpdateInPlace(t *testing.T) {
 	const (
 		progress = "'Nodepool update in progress. Target Config version: %s. Total Nodes: 7. Upgraded: 6'"
@@ -119,7 +139,7 @@ func TestEndOfAnUpdateInPlace(t *testing.T) {
 		},
 		"the next update failed, and was taken back": {
 			edits: []string{target, target + ", hypershift.openshift.io/nodePoolUpgradeInProgressFalse: 'Node rack-6.example in nodepool degraded: disk full'"},
-			want:  `(?s)Stuck.*7 of 7 machines are available\..*taken back`, lack: `up to date| yes `,
+			want:  `(?s)Healthy.*7 of 7 machines are available\..*taken back.*rack-6.example.*disk full`, lack: `up to date| yes `,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -59,6 +60,7 @@ func explainContexts(ctx context.Context, req *Request, contexts []string) ([]ex
 
 	q := newQuery(req)
 	q.shard = nil
+	q.findsStuckClusters = true
 
 	results := make([]explanation, len(contexts))
 	errs := make([]error, len(contexts))
@@ -102,6 +104,7 @@ func mergeReports(req *Request, explanations []explanation) (finishedReport, err
 		doc := reported.doc
 		all.Pools = append(all.Pools, doc.Pools...)
 		all.ClusterPools = append(all.ClusterPools, doc.ClusterPools...)
+		explain.AddStuckClusters(all, explain.StuckClusters(doc)...)
 		all.Read.Documents += doc.Read.Documents
 		all.Result.NotEvaluated = append(all.Result.NotEvaluated, doc.Result.NotEvaluated...)
 		findingsByCluster = append(findingsByCluster, doc.Result.Findings)

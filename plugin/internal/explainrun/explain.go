@@ -17,6 +17,8 @@ import (
 // explanation is the result of the explaining stage: the selected pools with their state, health and findings.
 type explanation struct {
 	scope scope
+	// inputFlags make a suggested command read the same files or context.
+	inputFlags string
 
 	nodePools       []*nodepool.Pool
 	clusterAPIPools []*pools.Pool
@@ -24,6 +26,8 @@ type explanation struct {
 	rows report.Rows
 	// emptyClusters has the health of the named clusters that have no pool.
 	emptyClusters []*health.Report
+	// stuckClusters has the health of the other clusters without a pool, if they are Stuck in deletion.
+	stuckClusters []*health.Report
 	// observationsOutsidePools is what is abnormal in objects that belong to no pool, for the wide output.
 	observationsOutsidePools []health.Observation
 
@@ -33,19 +37,20 @@ type explanation struct {
 	comparison *since.Comparison
 }
 
-// healthReports returns the health of all pools and empty clusters.
+// healthReports returns the health of all pools, and of the clusters without a pool.
 func (e explanation) healthReports() []*health.Report {
 	return slices.Concat(
 		lists.Map(e.nodePools, (*nodepool.Pool).Health),
 		lists.Map(e.clusterAPIPools, (*pools.Pool).Health),
 		e.emptyClusters,
+		e.stuckClusters,
 	)
 }
 
 // explainPools explains the selected pools. It does no I/O. A selection can be explained only once,
 // because its Cluster API pools are filled in.
 func explainPools(req *Request, selected selection) explanation {
-	explained := explanation{scope: selected.scope}
+	explained := explanation{scope: selected.scope, inputFlags: req.Parameters.InputFlags}
 	observations := newObservationCollector(req, selected)
 	noteDumpAge := dumpAgeNoter(req, selected.scope.snapshot)
 	completeHealth := func(r *health.Report) {
@@ -75,6 +80,12 @@ func explainPools(req *Request, selected selection) explanation {
 		r := health.AssessCluster(selected.scope.snapshot, cluster, req.Parameters.Now, req.Parameters.Clock)
 		observations.addTo(r)
 		explained.emptyClusters = append(explained.emptyClusters, r)
+	}
+	for _, cluster := range selected.deletedClusters {
+		r := health.AssessCluster(selected.scope.snapshot, cluster, req.Parameters.Now, req.Parameters.Clock)
+		if r.Assessment.Health == health.Stuck {
+			explained.stuckClusters = append(explained.stuckClusters, r)
+		}
 	}
 
 	explained.observationsOutsidePools = observations.outsidePools(selected.scope)

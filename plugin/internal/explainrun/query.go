@@ -28,6 +28,8 @@ type query struct {
 	// isSingleReport is true for one report about one input, and false for watches, comparisons and
 	// several contexts. If it is true, a name may also mean a Machine, a Secret or a cluster without pools.
 	isSingleReport bool
+	// findsStuckClusters is true if the report also names the clusters that are Stuck in deletion without a pool.
+	findsStuckClusters bool
 }
 
 // newQuery parses the selection of a request. The namespace of a live cluster is decided when it is read.

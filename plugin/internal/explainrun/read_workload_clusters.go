@@ -37,11 +37,11 @@ func newWorkloadReader(req *Request) (*workload.Reader, error) {
 
 // refineFromWorkloadClusters implements --workload. The management cluster may show only that a drain is
 // stuck, while the workload cluster shows what blocks it. So this reads the cluster of each pool that is
-// not Healthy, and refines the cause in the pool's health report.
+// not Healthy or whose update in place was reverted, and refines the pool's health report.
 //
 // It returns notes about what could not be read. management is nil for files.
 func refineFromWorkloadClusters(ctx context.Context, reader *workload.Reader, management *source.Cluster, explained explanation) ([]model.NotEvaluated, error) {
-	clusters := lists.GroupBy(unhealthyPools(explained), func(m poolInCluster) workloadcluster.ID { return m.cluster })
+	clusters := lists.GroupBy(poolsToRefine(explained), func(m poolInCluster) workloadcluster.ID { return m.cluster })
 	notes := make([][]model.NotEvaluated, len(clusters))
 	errs := make([]error, len(clusters))
 	parallel.Each(workloadReaders, clusters, func(i int, members []poolInCluster) {
@@ -61,7 +61,7 @@ func refineFromWorkloadClusters(ctx context.Context, reader *workload.Reader, ma
 	return slices.Concat(notes...), reader.ProbeUnread(ctx)
 }
 
-func unhealthyPools(explained explanation) []poolInCluster {
+func poolsToRefine(explained explanation) []poolInCluster {
 	var members []poolInCluster
 	for _, p := range explained.nodePools {
 		id := workloadcluster.ID{Namespace: p.Namespace, Name: p.ClusterName, Hosted: true}
@@ -73,17 +73,18 @@ func unhealthyPools(explained explanation) []poolInCluster {
 	for _, p := range explained.clusterAPIPools {
 		members = append(members, poolInCluster{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p.Health()})
 	}
-	return lists.Filter(members, poolInCluster.isUnhealthy)
+	return lists.Filter(members, poolInCluster.canBeRefined)
 }
 
-func (m poolInCluster) isUnhealthy() bool {
+func (m poolInCluster) canBeRefined() bool {
 	if m.report.Pool == nil || m.cluster.Name == "" {
 		return false
 	}
 
 	cause, _ := m.report.Assessment.Cause()
 	isOnlyManifest := cause.Reason == health.Manifest // Without a status, there is nothing to refine.
-	return m.report.Assessment.Health != health.Healthy && !isOnlyManifest
+	mayHaveMixedNodes := len(health.RevertNotes(m.report.Assessment)) > 0
+	return mayHaveMixedNodes || m.report.Assessment.Health != health.Healthy && !isOnlyManifest
 }
 
 // refineFromCluster reads one workload cluster, and refines the causes of its pools. It returns a note

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -72,6 +73,9 @@ func buildReport(req *Request, explained explanation) *report.Explain {
 		Unreadable:   unreadableKinds(snapshot),
 	}
 	doc.Clusters = explained.emptyClusters
+	for _, r := range explained.stuckClusters {
+		explain.AddStuckClusters(doc, explain.NewStuckCluster(r, explained.inputFlags))
+	}
 	doc.Others = explained.observationsOutsidePools
 
 	result := &doc.Result

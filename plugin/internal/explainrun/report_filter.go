@@ -71,9 +71,11 @@ func (f Filter) apply(explained explanation) (shown explanation, undecidedStates
 	shown = explained.keepPools(func(o *model.Object) bool { return isShown[o] })
 
 	// A cluster without pools has a health, but no state, and it does not roll.
-	shown.emptyClusters = lists.Filter(explained.emptyClusters, func(r *health.Report) bool {
+	showsCluster := func(r *health.Report) bool {
 		return len(f.States)+len(f.Rolls) == 0 && allows(f.Healths, string(r.Assessment.Health))
-	})
+	}
+	shown.emptyClusters = lists.Filter(explained.emptyClusters, showsCluster)
+	shown.stuckClusters = lists.Filter(explained.stuckClusters, showsCluster)
 	return shown, undecidedStates
 }
 

@@ -26,6 +26,7 @@ func Run(ctx context.Context, request Request) (Answer, error) {
 
 	q := newQuery(req)
 	q.isSingleReport = len(req.Since) == 0
+	q.findsStuckClusters = len(req.Since) == 0 && !req.History
 	explained, err := readAndExplain(ctx, req, q, progress)
 	if err != nil {
 		return Answer{}, withSuggestion(req, q.names, err)

@@ -60,7 +60,7 @@ func selectPools(req *Request, q query, s *model.Snapshot) selection {
 	}
 
 	selected := all.filter(func(o *model.Object) bool { return isSelected[o] })
-	return selection{scope: sc, poolSet: selected, fleet: fleet, emptyClusters: emptyClusters}
+	return selection{scope: sc, poolSet: selected, fleet: fleet, emptyClusters: emptyClusters, deletedClusters: findDeletedClusters(sc, all)}
 }
 
 // findPools returns all pools of a snapshot, including those that a Cluster's topology has yet to create.
@@ -87,6 +87,8 @@ type selection struct {
 	fleet *nodepool.Fleet
 	// emptyClusters are the named Clusters and HostedClusters that have no pool.
 	emptyClusters []*model.Object
+	// deletedClusters are being deleted and have no pool left, so no row of the table stands for them.
+	deletedClusters []*model.Object
 }
 
 // scope describes what a report covers: the objects that were read, the query, and how they matched.

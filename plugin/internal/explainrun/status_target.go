@@ -26,7 +26,7 @@ func nodePoolTarget(p *nodepool.Pool) pool.Target {
 		case "spec.platform":
 			parts = append(parts, "new machine template")
 		default:
-			if changesConfiguration(p) {
+			if changesConfiguration(p) && !revertsReleaseInPlace(p) {
 				parts = append(parts, "new configuration")
 			}
 		}
@@ -56,6 +56,9 @@ func releaseChange(p *nodepool.Pool) (from, to string) {
 		return from, to
 	}
 
+	if revertsReleaseInPlace(p) {
+		return p.Workload.Version, to
+	}
 	// If an upgrade is taken back, only its MachineSet shows the release that goes.
 	for _, set := range p.Revisions {
 		if machines := set.Counters.Total; machines != nil && *machines > 0 && set.Version != to {
@@ -63,6 +66,16 @@ func releaseChange(p *nodepool.Pool) (from, to string) {
 		}
 	}
 	return from, to
+}
+
+// revertsReleaseInPlace reports whether the pool asks for its completed release again, while its MachineSet still
+// has another. The conditions then describe the upgrade that is being abandoned.
+func revertsReleaseInPlace(p *nodepool.Pool) bool {
+	requested := p.Versions.Requested
+	if p.UpgradeType != "InPlace" || p.Workload == nil || p.Workload.Version == "" || !requested.Set() {
+		return false
+	}
+	return p.Versions.Completed.Is(requested.Value) && p.Workload.Version != requested.Value
 }
 
 // changesConfiguration is false if only the machine template changes, whose causes include an edit of the NodePool.

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 type runningDrain struct {
@@ -48,6 +49,9 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 		drainer := r.drainer(analysis.Tree.Cluster)
 		drainer.Rules = decoded
 		result := drain.CurrentObstacles(workload.Cluster, r.node, drainer)
+		if result.Unavailable != nil && r.inPlace {
+			result.Obstacles = exhaustedBudgets(r.node)
+		}
 		evidence.Unavailable = cmp.Or(evidence.Unavailable, result.Unavailable)
 		evidence.ProtectsData = evidence.ProtectsData || slices.ContainsFunc(result.Obstacles, func(o drain.Obstacle) bool { return o.ProtectsData() })
 
@@ -63,6 +67,29 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 		}
 	}
 	return evidence
+}
+
+// exhaustedBudgets is for a dump that lacks some objects that a full analysis of the drain needs, such as the
+// Namespaces. A budget's own status still shows that it refuses to evict a healthy pod. No Machine reports that
+// during an update in place.
+func exhaustedBudgets(node *workloadcluster.Node) []drain.Obstacle {
+	var obstacles []drain.Obstacle
+	for _, p := range node.Pods {
+		if !p.Healthy() || p.Mirror || p.Controller.Kind == "DaemonSet" {
+			continue
+		}
+		for _, b := range p.Budgets {
+			if b.Status.ObservedGeneration > 0 && b.Status.DisruptionsAllowed == 0 {
+				obstacles = append(obstacles, drain.Obstacle{
+					Subject: "PodDisruptionBudget/" + b.String(),
+					Budgets: []*workloadcluster.Budget{b},
+					Reason:  "PodDisruptionBudget " + b.String() + " allows no disruption, so pod " + p.String() + " cannot be evicted from Node " + node.Name,
+					Fix:     "find out why the budget allows no disruption; in the hosted cluster: " + shell.Command("kubectl describe pdb %s -n %s", b.Name, b.Namespace),
+				})
+			}
+		}
+	}
+	return obstacles
 }
 
 func withObstacle(evidence health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) health.Evidence {

@@ -116,6 +116,9 @@ func newCauseOrTarget(c pool.Change) []string {
 	if target := feed.NewTarget(c); target != "" {
 		out = append(out, target)
 	}
+	if c.Before == nil || len(c.Before.RevertNotes) == 0 {
+		out = append(out, c.Now.RevertNotes...)
+	}
 	return out
 }
 

@@ -13,6 +13,9 @@ import (
 
 // writeExplain writes the pools. It returns those of the findings that it has not shown as a tag.
 func (m *markdown) writeExplain(d *explain.Explain, findings []*model.Finding) []*model.Finding {
+	for _, line := range explain.StuckClusterLines(d) {
+		m.printf("%s\n\n", escapeMarkdown(line))
+	}
 	if d.Count() == 0 {
 		return findings
 	}

@@ -53,6 +53,9 @@ type Explain struct {
 	// instead of Pools and ClusterPools, to save memory.
 	Rows    Rows
 	summary Summary
+
+	// stuckClusters are Stuck in deletion, and have no pool left. They count neither as pools nor as findings.
+	stuckClusters []StuckCluster
 }
 
 // Summary counts the pools and their findings.

@@ -17,16 +17,17 @@ import (
 // MarshalJSON writes the report; items are sorted by namespace and name.
 func (d *Explain) MarshalJSON() ([]byte, error) {
 	out := explainJSON{
-		APIVersion:   document.APIVersion,
-		Kind:         "ExplainReport",
-		Overview:     document.NonNil(Statuses(d)),
-		NodePools:    document.NonNil(lists.Map(d.Pools, d.nodePoolJSON)),
-		ClusterPools: document.NonNil(lists.Map(d.ClusterPools, d.clusterPoolJSON)),
-		Secrets:      d.Secrets,
-		Since:        d.Since,
-		Findings:     d.Result.Findings,
-		NotEvaluated: document.NonNil(d.Result.NotEvaluated),
-		Summary:      d.summary,
+		APIVersion:    document.APIVersion,
+		Kind:          "ExplainReport",
+		Overview:      document.NonNil(Statuses(d)),
+		NodePools:     document.NonNil(lists.Map(d.Pools, d.nodePoolJSON)),
+		ClusterPools:  document.NonNil(lists.Map(d.ClusterPools, d.clusterPoolJSON)),
+		StuckClusters: d.stuckClusters,
+		Secrets:       d.Secrets,
+		Since:         d.Since,
+		Findings:      d.Result.Findings,
+		NotEvaluated:  document.NonNil(d.Result.NotEvaluated),
+		Summary:       d.summary,
 	}
 	if d.Shard != nil {
 		out.Shard = d.Shard
@@ -39,17 +40,18 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 // explainJSON is the output of `explain -o json`. Programs rely on its field names. Overview has the health
 // of every pool, and the two lists after it have the details that depend on the kind of pool.
 type explainJSON struct {
-	APIVersion   string                  `json:"apiVersion"`
-	Kind         string                  `json:"kind"`
-	Shard        *Shard                  `json:"shard,omitempty"`
-	Overview     []pool.Status           `json:"overview"`
-	NodePools    []nodePoolJSON          `json:"items"`
-	ClusterPools []clusterPoolJSON       `json:"pools"`
-	Secrets      []secretstate.Judgement `json:"secrets,omitempty"`
-	Since        *since.Comparison       `json:"since,omitempty"`
-	Findings     []model.Finding         `json:"findings,omitempty"`
-	NotEvaluated []model.NotEvaluated    `json:"notEvaluated"`
-	Summary      Summary                 `json:"summary"`
+	APIVersion    string                  `json:"apiVersion"`
+	Kind          string                  `json:"kind"`
+	Shard         *Shard                  `json:"shard,omitempty"`
+	Overview      []pool.Status           `json:"overview"`
+	NodePools     []nodePoolJSON          `json:"items"`
+	ClusterPools  []clusterPoolJSON       `json:"pools"`
+	StuckClusters []StuckCluster          `json:"stuckClusters,omitempty"`
+	Secrets       []secretstate.Judgement `json:"secrets,omitempty"`
+	Since         *since.Comparison       `json:"since,omitempty"`
+	Findings      []model.Finding         `json:"findings,omitempty"`
+	NotEvaluated  []model.NotEvaluated    `json:"notEvaluated"`
+	Summary       Summary                 `json:"summary"`
 	// Only a run with --shard writes these, for `report merge`.
 	Contexts bool    `json:"contexts,omitempty"`
 	Rows     []*Line `json:"rows,omitempty"`

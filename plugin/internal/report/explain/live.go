@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func LiveRows(view pool.View, style display.Style, maxRows int) []string {
 	if len(v.Pools) == 1 {
 		rows = v.onePool(v.Pools[0], maxRows)
 	} else {
-		rows = v.severalPools(maxRows)
+		rows = append(v.severalPools(maxRows), lists.FlatMap(v.Pools, v.revertNotes)...)
 	}
 	return firstOf(rows, maxRows)
 }
@@ -48,7 +49,7 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 			*part = nil
 		}
 	}
-	rows := slices.Concat(headline, title, target, summary, situation)
+	rows := slices.Concat(headline, title, target, summary, situation, v.revertNotes(p))
 
 	const headerAndOneMachine = 2
 	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt})
@@ -59,6 +60,13 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 		rows = append(rows, display.ScreenRows(v.style, sectionIndent+line)...)
 	}
 	return rows
+}
+
+// revertNotes are all that shows that the nodes of a Healthy pool differ.
+func (v liveView) revertNotes(p *pool.Status) []string {
+	return lists.FlatMap(p.RevertNotes, func(note string) []string {
+		return display.ScreenRows(v.style, v.style.Wrap(display.Sentence(display.Clean(note)), "", "  "))
+	})
 }
 
 func isBlocked(p *pool.Status) bool { return p.Failing() || p.Obstacle != nil }
@@ -275,8 +283,13 @@ func (v liveView) indented(text, indent string) []string {
 	if text == "" {
 		return nil
 	}
-	return display.ScreenRows(v.style, v.style.Wrap(display.WithoutMiddle(display.Clean(text), quoteLength), indent, "  "))
+	text = imageDigest.ReplaceAllString(display.Clean(text), "${1}...")
+	return display.ScreenRows(v.style, v.style.Wrap(display.WithoutMiddle(text, quoteLength), indent, "  "))
 }
+
+// imageDigest matches a digest, which would make the name of an image too long for a row. Its first twelve
+// digits identify the image, and the pool's page has the rest.
+var imageDigest = regexp.MustCompile(`(@sha256:[0-9a-f]{12})[0-9a-f]{52}`)
 
 // liveOf returns zero for a pool that does not exist yet.
 func liveOf(p *pool.Status) *pool.Live { return cmp.Or(p.Live, &pool.Live{}) }

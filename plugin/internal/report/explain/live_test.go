@@ -32,3 +32,9 @@ func TestLiveViewQuotesOnlyAnUnrecognizedCause(t *testing.T) {
 func TestLiveViewMarksOnlyTheNodeWhoseUpdateFailed(t *testing.T) {
 	assert.Regexp(t, `signage-b +update failed .*\n  2 more +running$`, liveText(liveNodePool(t, "signage")))
 }
+
+func TestLiveViewShortensAnImageDigest(t *testing.T) {
+	s := liveNodePool(t, "signage")
+	s.Cause.Text = "cannot pull registry.example/os@sha256:" + strings.Repeat("0123456789abcdef", 4) + ": timeout"
+	assert.Contains(t, liveText(s), "registry.example/os@sha256:0123456789ab...: timeout")
+}

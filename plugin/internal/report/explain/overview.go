@@ -27,11 +27,11 @@ func QuotesControllers(d *Explain) bool {
 		if a.Health != health.Healthy || health.WaitOf(a).Sentence != "" {
 			return true
 		}
-		if len(health.ObservationsOf(a)) > 0 {
+		if len(health.ObservationsOf(a))+len(health.RevertNotes(a)) > 0 {
 			return true
 		}
 	}
 
-	observed := func(l *Line) bool { return len(l.Observations) > 0 || l.Obstacle != nil }
-	return len(d.Others) > 0 || slices.ContainsFunc(RowLines(d), observed)
+	observed := func(l *Line) bool { return len(l.Observations)+len(l.RevertNotes) > 0 || l.Obstacle != nil }
+	return len(d.Others)+len(d.stuckClusters) > 0 || slices.ContainsFunc(RowLines(d), observed)
 }

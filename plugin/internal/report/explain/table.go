@@ -26,6 +26,7 @@ func (d *Explain) tableText(style display.Style) string {
 	default:
 		text = t.briefLayout()
 	}
+	text += d.stuckClustersText(style)
 	for _, line := range footer(t.lines, style) {
 		text += paragraphBelow(line, style)
 	}

@@ -20,11 +20,11 @@ func (d *Explain) Text(style display.Style) string {
 	case d.Past:
 		return d.pastRolloutsText(style) + paragraphBelow(unlistedFindingsText(d.Findings()), style)
 	case d.Count() == 0:
-		return d.belowTableText(style)
+		return d.stuckClustersText(style) + d.belowTableText(style)
 	case d.NoHeaders:
 		return d.tableText(style)
 	case d.Count() == 1 && !d.ShowLabels:
-		return d.singlePoolText(style)
+		return d.singlePoolText(style) + d.stuckClustersText(style)
 	}
 	return d.tableText(style)
 }

@@ -41,15 +41,16 @@ type shardReport struct {
 // shardJSON is the part of a shard's report that Take decodes. Overview and Rows have an entry for each pool,
 // first for the NodePools in Items and then for the Cluster API pools in Pools.
 type shardJSON struct {
-	Shard        *explain.Shard       `json:"shard"`
-	Overview     []pool.Status        `json:"overview"`
-	Items        []shardPool          `json:"items"`
-	Pools        []shardPool          `json:"pools"`
-	Findings     []model.Finding      `json:"findings"`
-	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
-	Summary      explain.Summary      `json:"summary"`
-	Rows         []explain.Line       `json:"rows"`
-	Contexts     bool                 `json:"contexts"`
+	Shard         *explain.Shard         `json:"shard"`
+	Overview      []pool.Status          `json:"overview"`
+	Items         []shardPool            `json:"items"`
+	Pools         []shardPool            `json:"pools"`
+	StuckClusters []explain.StuckCluster `json:"stuckClusters"`
+	Findings      []model.Finding        `json:"findings"`
+	NotEvaluated  []model.NotEvaluated   `json:"notEvaluated"`
+	Summary       explain.Summary        `json:"summary"`
+	Rows          []explain.Line         `json:"rows"`
+	Contexts      bool                   `json:"contexts"`
 }
 
 type shardPool struct {
@@ -84,6 +85,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 		explain.Restore(&in.Rows[i], status, pools[i].Findings, pools[i].NotEvaluated)
 	}
 	j.shards = append(j.shards, shardReport{name: name, open: open, shard: *in.Shard, runFindings: in.Findings, rows: in.Rows})
+	explain.AddStuckClusters(&j.Explain, in.StuckClusters...)
 	j.Contexts = j.Contexts || in.Contexts
 	for _, n := range in.NotEvaluated {
 		if !slices.ContainsFunc(j.Result.NotEvaluated, func(o model.NotEvaluated) bool { return o.ID == n.ID && o.Because == n.Because }) {

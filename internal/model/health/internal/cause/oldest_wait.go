@@ -28,7 +28,15 @@ func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 	case diagnosis.Health == Healthy:
 		candidates = lists.Filter(analysis.Steps.StillWaiting, isRecentProblem)
 	}
-	return explainOldest(analysis, candidates)
+	return explainOldest(analysis, slices.DeleteFunc(candidates, func(unmet steps.Unmet) bool { return lagsBehindMachines(analysis.Tree, unmet) }))
+}
+
+// lagsBehindMachines reports whether a NodePool still reports a Node as down, although all its Machines show
+// a healthy one. The operator copies their conditions a moment after each reboot.
+func lagsBehindMachines(t *tree.Tree, unmet steps.Unmet) bool {
+	summarizesNodes := t.IsNodePool() && unmet.Object == t.Pool && unmet.Step == steps.JoinNode
+	mayLackNode := func(m *tree.Object) bool { return !m.Condition("NodeHealthy").True() }
+	return summarizesNodes && t.InputHasAllMachines && !slices.ContainsFunc(t.Machines, mayLackNode)
 }
 
 // DiagnoseBlocker is like DiagnoseOldestWait, but only for a fault or a refused eviction. If several machines

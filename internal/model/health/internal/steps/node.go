@@ -1,7 +1,6 @@
 package steps
 
 import (
-	"cmp"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
@@ -74,41 +73,4 @@ func unmatchedNode(m *tree.Object) (SpecialCase, chain.Link) {
 		return NodeHasOtherProviderID, link
 	}
 	return NoSpecialCase, chain.Link{}
-}
-
-// explainInPlaceStall finds the Node at which HyperShift's in-place update has stopped. The update sets a
-// Node's annotation desiredConfig, and is done with that Node when currentConfig has the same value.
-func explainInPlaceStall(in *Input, unmet Unmet) Unmet {
-	// A cause outside the Nodes takes precedence.
-	if len(unmet.Causes) > 0 && unmet.Causes[0].Object.Kind != "Node" {
-		return unmet
-	}
-
-	unmet.SpecialCase = InPlaceStall
-	if chain.RootCauseIsAtLeast(unmet.Causes, chain.ReportsError) {
-		return unmet
-	}
-
-	for _, node := range in.Tree.Nodes {
-		current, _ := node.Annotation(tree.MachineConfigPrefix + "currentConfig")
-		desired, _ := node.Annotation(tree.MachineConfigPrefix + "desiredConfig")
-		state, _ := node.Annotation(tree.MachineConfigPrefix + "state")
-		link := chain.Link{Object: node.Object, Significance: chain.ReportsWait}
-
-		switch {
-		case node.AwaitsInPlaceDrain():
-			unmet.SpecialCase = InPlaceDrain
-			link.Reason = "DrainPending"
-			link.Message = "its update waits for the drain that it has requested"
-		case desired != "" && desired != current:
-			link.Reason = "UpdatePending"
-			link.Message = chain.Sanitize("it has not applied configuration " + desired + "; the state of its update is " + cmp.Or(state, "not reported"))
-		default:
-			continue
-		}
-
-		unmet.Causes = append(in.ChainReader().CauseChainOf(node, unmet.Since), link)
-		return unmet
-	}
-	return unmet
 }

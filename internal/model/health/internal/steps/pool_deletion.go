@@ -73,6 +73,9 @@ func innermostDeleted(in *Input) *tree.Object {
 	for _, set := range in.Tree.Sets {
 		objects = append(objects, set.Object)
 	}
+	if in.Tree.IsCluster() { // A Cluster deletes its control plane first, and then its infrastructure.
+		objects = tree.DistinctNonNil(in.Tree.ControlPlane, in.Tree.ClusterInfrastructure, in.Tree.Cluster)
+	}
 	objects = append(objects, tree.DistinctNonNil(in.Tree.Infrastructure, in.Tree.ClusterAPIPool, in.Tree.Pool)...)
 
 	for _, o := range objects {
@@ -87,6 +90,9 @@ func innermostDeleted(in *Input) *tree.Object {
 func finalizerCauses(in *Input, o *tree.Object, since time.Time) []chain.Link {
 	if o.Infrastructure != nil && o.Infrastructure.Deleting {
 		return in.ChainReader().CauseChainOf(o.Infrastructure, since)
+	}
+	if in.Tree.IsCluster() && o != in.Tree.Pool && o != in.Tree.Cluster {
+		return in.ChainReader().CauseChainOf(o, since)
 	}
 	if event, found := in.ChainReader().LatestWarning(o, since); found {
 		return []chain.Link{event}

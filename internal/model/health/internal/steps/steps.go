@@ -97,6 +97,8 @@ func Find(in *Input) Result {
 		}
 	}
 
+	result.StillWaiting = append(result.StillWaiting, inPlaceDrains(in)...)
+
 	slices.SortStableFunc(result.OverdueOrBlocking, compareUnmet)
 	result.StuckSteps = stuckSteps(in, result.OverdueOrBlocking)
 	return result

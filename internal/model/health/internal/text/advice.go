@@ -49,7 +49,7 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 			"if the provider should create the infrastructure, the object must not have the annotation " + tree.ManagedByAnnotation}
 	}
 	if diagnosis.ExternalCause != nil { // something outside the machines fails, such as the control plane
-		return []string{cmp.Or(fix, adviceForExternalCause(t, rootCause))}
+		return []string{cmp.Or(fix, adviceForExternalCause(t, failing, rootCause))}
 	}
 
 	advice := adviceForStep(t, diagnosis)
@@ -109,7 +109,7 @@ func adviceForStep(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	return []string{causeAdvice, checkExists}
 }
 
-func adviceForExternalCause(t *tree.Tree, link chain.Link) string {
+func adviceForExternalCause(t *tree.Tree, unmet steps.Unmet, link chain.Link) string {
 	switch {
 	case link.Reason == cause.InfrastructureDeleted:
 		return restoreInfrastructure(t)
@@ -117,11 +117,27 @@ func adviceForExternalCause(t *tree.Tree, link chain.Link) string {
 		return adviceForControlPlane(t, link)
 	case link.Object == t.Pool.Object:
 		return strings.ReplaceAll(fixCondition, logsPlaceholder, logsOf(t, link.Object.Reference()))
+	case link.Object.GroupKind() == tree.DeploymentKind && conditions.IsDeleting(link.Object):
+		return adviceForDeletedController(t, unmet, link.Object)
 	case link.Object.GroupKind() == tree.DeploymentKind:
 		return "repair " + kindAndName(link.Object) + " first; to see why it is down, describe its pods: " +
 			shell.Command("kubectl describe pods -n %s %s", link.Object.Namespace, link.Object.Name) + model.ContextFlag(t.Pool.Object)
 	}
 	return "repair " + kindAndName(link.Object) + " first; " + subjectOf(t) + " then continues by itself"
+}
+
+// adviceForDeletedController is for a controller that is deleted before its work is done, as when the namespace
+// of a hosted control plane terminates. Removing a finalizer any earlier would leave its instance running.
+func adviceForDeletedController(t *tree.Tree, unmet steps.Unmet, deployment *model.Object) string {
+	situation := kindAndName(deployment) + " is being deleted, so it does not finish this work"
+	switch {
+	case !t.Deleting():
+		return situation + ": install that controller again"
+	case t.IsCluster():
+		return situation + ": delete the cluster's instances and other resources at the provider, and make sure that they are gone; only then remove the finalizers of " + kindAndName(unmet.Object.Object)
+	}
+	return situation + ": delete the instances of the pool's Machines at the provider (see their spec.providerID), and make sure that they are gone; " +
+		"only then remove the finalizers, first of the infrastructure machines and then of the Machines"
 }
 
 func restoreInfrastructure(t *tree.Tree) string {

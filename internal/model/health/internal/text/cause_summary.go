@@ -112,6 +112,8 @@ func summarizeCreation(t *tree.Tree, unmet steps.Unmet, machine string) CauseSum
 		return CauseSummary{Brief: "a Node has the wrong provider ID"}
 	case unmet.Step == steps.FetchIgnition:
 		return CauseSummary{Brief: "no machine reaches ignition"}
+	case unmet.SpecialCase == steps.InPlaceDrain && unmet.Object.IsMachine():
+		return CauseSummary{Sentence: "the Node of " + machine + " is being drained for its update in place"}
 	case unmet.SpecialCase == steps.InPlaceStall, unmet.SpecialCase == steps.InPlaceDrain:
 		return summarizeInPlaceStall(t.Counts)
 	case unmet.SpecialCase == steps.NodeNeverJoined && onlyAwaitsNode(unmet):

@@ -13,10 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
-const takenBackNote = "an update in place was taken back before it finished, and HyperShift does not undo it, " +
-	"so the nodes that it reached keep it until the pool's next update; to find them, compare the annotation " +
-	"machineconfiguration.openshift.io/currentConfig of the Nodes in the hosted cluster"
-
 // Notes name the status fields that cannot be read, failures that the health does not reflect, and times
 // that the input lacks.
 func Notes(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
@@ -28,8 +24,8 @@ func Notes(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
 	if missing := missingChildNote(analysis.Tree, diagnosis); missing != "" {
 		notes = append(notes, missing)
 	}
-	if analysis.Tree.InPlaceUpdate.TakenBack {
-		notes = append(notes, takenBackNote)
+	if missing := missingControllerNote(analysis.Tree, diagnosis); missing != "" {
+		notes = append(notes, missing)
 	}
 	if conflict := replicasConflict(analysis.Tree); conflict != "" && !isScaling(analysis, health) {
 		notes = append(notes, conflict)
@@ -57,6 +53,23 @@ func missingChildNote(t *tree.Tree, diagnosis cause.Diagnosis) string {
 		}
 	}
 	return ""
+}
+
+// missingControllerNote names the Deployment that should finish the deletion of a hosted cluster's machines, if
+// the input lacks it. That Deployment can be deleted before its work is done.
+func missingControllerNote(t *tree.Tree, diagnosis cause.Diagnosis) string {
+	blamed := diagnosis.Blamed
+	if blamed == nil || blamed.Step != steps.DeleteInstance || diagnosis.ExternalCause != nil || len(diagnosis.Controllers) == 0 {
+		return ""
+	}
+
+	controller := t.ControllerOf(responsibleReference(t, *blamed))
+	hostedClusterIsDeleting := t.IsNodePool() && t.ParentCluster != nil && t.ParentCluster.Deleting
+	if !hostedClusterIsDeleting || controller.Name == "" || t.Controller(controller) != nil {
+		return ""
+	}
+	return "the input lacks Deployment " + controller.Name + ", which must delete the instance, but may have been deleted with the cluster: " +
+		shell.Command("kubectl get deployment %s -n %s -o yaml", controller.Name, controller.Namespace) + model.ContextFlag(t.Pool.Object)
 }
 
 // instanceFailureNote quotes an infrastructure machine that fails although its Machine looks provisioned,

@@ -37,7 +37,7 @@ func Summary(t *tree.Tree, health cause.Health) string {
 	if *c.Available > *c.Desired {
 		available = fmt.Sprintf("%s available, %d wanted", countMachines(*c.Available), *c.Desired)
 	}
-	if health == cause.Healthy && !t.InPlaceUpdate.TakenBack {
+	if health == cause.Healthy && t.InPlaceUpdate.TakenBack == nil {
 		return available + " and up to date."
 	}
 	progress := rolloutProgress(c)

@@ -27,6 +27,7 @@ func Build(in Input) *Tree {
 	} else {
 		b.addNodes(in.Relations.nodes)
 	}
+	b.addInPlaceStateOfNodes()
 
 	if in.IncludeAll {
 		b.addRelatedObjects()

@@ -30,12 +30,16 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 	group := o.Group
 
 	// Each hosted cluster runs its own Cluster API.
-	if t.IsNodePool() && group == wellknown.ClusterAPIGroup {
+	isHosted := t.IsNodePool() || t.isHostedCluster()
+	if isHosted && group == wellknown.ClusterAPIGroup {
 		return referenceIfNamed(DeploymentKind, o.Namespace, "cluster-api")
 	}
 	ofProvider := strings.HasSuffix(group, wellknown.ClusterAPIGroup) || strings.HasPrefix(group, "capi-provider.")
-	if t.IsNodePool() && ofProvider {
+	if isHosted && ofProvider {
 		return referenceIfNamed(DeploymentKind, o.Namespace, "capi-provider")
+	}
+	if group == wellknown.HyperShiftGroup && o.Kind == "HostedControlPlane" {
+		return referenceIfNamed(DeploymentKind, o.Namespace, "control-plane-operator")
 	}
 
 	relations := t.in.Relations
@@ -50,6 +54,9 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 func (r *Relations) findController(kind, group string) model.Reference {
 	if group == wellknown.ClusterAPIGroup {
 		kind = "MachineDeployment" // one controller has all core kinds
+	}
+	if group == wellknown.HyperShiftGroup && kind == "HostedCluster" {
+		kind = "NodePool" // HyperShift's operator reconciles both.
 	}
 	for _, c := range r.controllers {
 		if reconciles(c.Controller, kind, group) {

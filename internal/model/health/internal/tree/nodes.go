@@ -148,10 +148,3 @@ func (b builder) addNodes(index nodeIndex) {
 		}
 	}
 }
-
-// AwaitsInPlaceDrain reports whether a Node still waits for the drain before its in-place update.
-func (o *Object) AwaitsInPlaceDrain() bool {
-	desired, _ := o.Annotation(MachineConfigPrefix + "desiredDrain")
-	applied, _ := o.Annotation(MachineConfigPrefix + "lastAppliedDrain")
-	return strings.HasPrefix(desired, "drain-") && desired != applied
-}

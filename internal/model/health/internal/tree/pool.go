@@ -14,6 +14,11 @@ import (
 // IsNodePool reports whether the pool is a HyperShift NodePool.
 func (t *Tree) IsNodePool() bool { return t.Pool.Kind == "NodePool" }
 
+// IsCluster reports whether a Cluster or HostedCluster without pools is assessed in place of a pool.
+func (t *Tree) IsCluster() bool { return t.Pool.Kind == "Cluster" || t.isHostedCluster() }
+
+func (t *Tree) isHostedCluster() bool { return t.Pool.Kind == "HostedCluster" }
+
 // IsControlPlane reports whether the pool is a control plane, with or without Machines.
 func (t *Tree) IsControlPlane() bool {
 	return t.Manager == ManagedByControlPlane || t.IsHostedControlPlane()

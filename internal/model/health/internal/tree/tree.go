@@ -57,26 +57,6 @@ type Facts struct {
 	InPlaceUpdate InPlaceUpdate
 }
 
-// InPlaceUpdate is what the management cluster shows of the nodes of a NodePool that are updated in place. The
-// spec of such a Machine keeps the version with which it was created.
-type InPlaceUpdate struct {
-	// FailedNode is the Node at which the upgrader has stopped, or "".
-	FailedNode string
-	// TakenBack is true if an edit was reverted before its update had finished, so some nodes may still have it.
-	TakenBack bool
-	Machines  map[*model.Object]InPlaceMachine
-}
-
-// InPlaceMachine is how far one Machine is.
-type InPlaceMachine struct {
-	// UpToDate is nil if that is unknown.
-	UpToDate *bool
-	// Version is its OpenShift release, or else the version of its kubelet, or "".
-	Version string
-	// Rebooting is true if its Node is down, and the update explains that.
-	Rebooting bool
-}
-
 // Counts are numbers of machines, nil when not known.
 type Counts struct{ Desired, Total, UpToDate, Available *int }
 

@@ -1,0 +1,8 @@
+package hosted
+
+import "strings"
+
+// ControlPlaneNamespace returns the namespace in which HyperShift runs a HostedCluster's control plane.
+func ControlPlaneNamespace(namespace, cluster string) string {
+	return namespace + "-" + strings.ReplaceAll(cluster, ".", "-")
+}
