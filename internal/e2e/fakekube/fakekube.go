@@ -106,6 +106,13 @@ func (s *Server) Put(resource string, o Object) {
 	s.objects[resource] = append(s.objects[resource], o)
 }
 
+// Replace exchanges all objects at once for those of another server.
+func (s *Server) Replace(other *Server) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.objects = other.objects
+}
+
 // Requests are the requests so far, discovery left out, in no certain order.
 func (s *Server) Requests() []string {
 	s.mu.Lock()

@@ -1,3 +1,3 @@
 // Package explain tests `explain`, on files and on fake clusters. The files named hypershift_* replay
-// recordings of HyperShift's NodePool controller against `explain` and `check`.
+// recordings of HyperShift's controllers against `explain` and `check`.
 package explain

@@ -19,6 +19,8 @@ type recording struct {
 	Objects   []json.RawMessage
 	Snapshots []snapshot
 	Edits     []edit
+	// Histories are only in the files of the folder histories, which have no Snapshots and no Edits.
+	Histories []history
 }
 
 // moment is what the API server held at some time.
@@ -49,6 +51,31 @@ type edit struct {
 	// and held if the pool was left paused or failing as before.
 	Outcome string
 }
+
+// history is one pool's way through some edits, with a step for each state at which the controllers rested.
+type history struct {
+	Name, Pool string
+	Steps      []step
+}
+
+// step is a moment of a history, with the truth about it.
+type step struct {
+	moment
+	// Hosted are the Nodes, Pods and PodDisruptionBudgets of the hosted cluster.
+	Hosted []int
+	Nodes  map[string]recordedNode
+	// Target is the payload that the MachineSet of an in-place pool asks for.
+	Target string
+	// Chosen is what the operator with two hashes logged in its next reconcile, or zero.
+	Chosen struct{ State, Effective string }
+	// Edit was applied next, unless it is zero. Its outcome is rolls, stays, or abandons for a revert in place.
+	Edit edit
+	// Unseen is true if the operator has not seen the last edit yet, and Hidden if no object shows the last change.
+	Unseen, Hidden bool
+}
+
+// recordedNode is what a node really ran. Its Phase is idle, or a stage of its update such as refused or failed.
+type recordedNode struct{ Machine, Payload, Release, Phase string }
 
 func readRecording(t *testing.T, path string) recording {
 	t.Helper()

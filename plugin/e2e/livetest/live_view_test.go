@@ -17,12 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-// A frame moves the cursor back above itself, and the erasure then clears the screen from there on.
-var (
-	frame       = regexp.MustCompile(`\x1b\[\?7l\n([^\x1b]*)\x1b\[\?7h\x1b\[\d+A`)
-	erasedFrame = regexp.MustCompile(frame.String() + `\x1b\[K\x1b\[C\x1b\[J\x1b\[A\n`)
-)
-
 // onTerminal is a command that runs on a pseudo-terminal.
 type onTerminal struct {
 	*waittest.Run
@@ -40,14 +34,10 @@ func (h *hosted) startOnTerminal(args ...string) onTerminal {
 	return onTerminal{waittest.Start(h.t, main, cluster, append(args, "-n", h.namespace)...), window}
 }
 
-func withoutErasedFrames(output string) string {
-	return erasedFrame.ReplaceAllString(strings.ReplaceAll(output, "\r", ""), "")
-}
-
 // shows waits until the live view matches a pattern.
 func (c onTerminal) shows(pattern string) {
 	wanted := regexp.MustCompile("(?s)" + pattern)
-	c.Until("a view that matches "+pattern, func() bool { return wanted.MatchString(frame.FindString(withoutErasedFrames(c.window.Output()))) })
+	c.Until("a view that matches "+pattern, func() bool { return wanted.MatchString(terminal.LiveView(c.window.Output())) })
 }
 
 func TestLiveViewOfADrainThatHangsAndRecovers(t *testing.T) {
@@ -105,7 +95,7 @@ func TestLiveViewOfADrainThatHangsAndRecovers(t *testing.T) {
 		run.Exits(0)
 	}
 
-	for _, history := range []string{withoutErasedFrames(watch.window.Close()), withoutErasedFrames(wait.window.Close()), pipedWatch.Output(), pipedWait.Output()} {
+	for _, history := range []string{terminal.WithoutErasedFrames(watch.window.Close()), terminal.WithoutErasedFrames(wait.window.Close()), pipedWatch.Output(), pipedWait.Output()} {
 		assert.NotContains(t, history, "\x1b", "every frame is erased before any other output")
 		unwrapped := strings.Join(strings.Fields(history), " ")
 		assert.Regexp(t, `view/web Progressing \(2 up to date.*`+blocker+`.* Healthy`, unwrapped)
