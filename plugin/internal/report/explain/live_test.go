@@ -35,6 +35,6 @@ func TestLiveViewMarksOnlyTheNodeWhoseUpdateFailed(t *testing.T) {
 
 func TestLiveViewShortensAnImageDigest(t *testing.T) {
 	s := liveNodePool(t, "signage")
-	s.Cause.Text = "cannot pull registry.example/os@sha256:" + strings.Repeat("0123456789abcdef", 4) + ": timeout"
+	s.Cause.Summary = "cannot pull registry.example/os@sha256:" + strings.Repeat("0123456789abcdef", 4) + ": timeout"
 	assert.Contains(t, liveText(s), "registry.example/os@sha256:0123456789ab...: timeout")
 }
