@@ -39,6 +39,9 @@ type Change struct {
 	Mode
 	// Scopes have the objects of one management cluster each. There is at least one.
 	Scopes []*Scope
+	// Unaffected are the selected objects of the management clusters that have no scope because of ChangedOnly.
+	// Their pools may still read an object that was not parsed or rendered.
+	Unaffected []*model.Object
 	// Units are the Kustomizations, HelmReleases, Applications and plain folders of head and base.
 	Units *target.Comparison
 	// Files are the files that differ. Unless two git revisions are compared, it has only the files
@@ -122,5 +125,5 @@ func (c *Change) finish() {
 		state.Change.finish()
 	}
 	c.Stats = c.head.Stats()
-	c.Scopes = c.scopes()
+	c.Scopes, c.Unaffected = c.scopes()
 }

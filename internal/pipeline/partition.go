@@ -24,13 +24,14 @@ import (
 //	test/workers.yaml   MachineDeployment workers   scope "test", because the name is repeated
 //	prod/b.yaml         a Cluster                   scope "prod", the nearest above it
 //	a.yaml              any other object            the outermost scope, which comes first
-func (c *Change) scopes() []*Scope {
+//
+// unaffected has the selected objects of the scopes that report nothing, and that are left out.
+func (c *Change) scopes() (scopes []*Scope, unaffected []*model.Object) {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
 	nameOf := p.scopeNamer(c.Units)
 	hasSeveralEnvironments := len(p.environments.sorted()) > 1
 
-	var scopes []*Scope
 	for _, key := range keys {
 		s := p.newScope(c, key, func(copies objectCopies) *apply.Outcome { return p.visibleCopy(copies, key) })
 		s.Folder = nameOf(key)
@@ -42,13 +43,15 @@ func (c *Change) scopes() []*Scope {
 		p.addAlternatives(s, key, hasSeveralEnvironments)
 
 		if key != outermostScope && !s.reportsAnything() {
+			own := lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return p.keys.scopeOf(o.Target) == key && isInSelectedUnit(o) })
+			unaffected = append(unaffected, lists.FlatMap(own, func(o *apply.Outcome) []*model.Object { return o.Desired })...)
 			continue
 		}
 		s.buildSnapshots(s.withoutUnrelatedClusters(hasSeveralEnvironments))
 		scopes = append(scopes, s)
 	}
 	p.markReportedTwice(scopes)
-	return scopes
+	return scopes, unaffected
 }
 
 func (s *Scope) reportsAnything() bool {

@@ -78,6 +78,7 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 		PossibleInputsDigest:  digests.PossibleInputs,
 		Content:               n.Content,
 		SourceSuspended:       n.sourceSuspended,
+		SourceMayRun:          n.sourceMayRun,
 		Unmodeled:             n.unmodeled,
 		OwnPolicy:             n.OwnPolicy,
 		Pending:               !n.isRendered(),

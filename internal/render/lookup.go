@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Found is the result of looking up an object that a Flux or Argo CD object refers to: a ConfigMap or
@@ -71,6 +72,8 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	for _, o := range found.Delivered {
 		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
+	suspended := lists.Filter(found.Delivered, func(o *Object) bool { return manifest.IsTrue(o.Find("spec", "suspend")) })
+	r.sourceMayRun = r.sourceMayRun || len(suspended) > 0 && len(suspended) < len(found.Delivered)
 	// A recorded input makes the unit count as changed when it changes. Of a Flux source, the caller
 	// records only what it uses, such as the URL. It cannot do that if the name is ambiguous.
 	isAmbiguous := len(found.Delivered) > 1

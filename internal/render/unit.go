@@ -89,6 +89,8 @@ type Unit struct {
 	Excluded bool
 	// SourceSuspended is true if a Flux source of the unit is suspended.
 	SourceSuspended bool
+	// SourceMayRun is true if that source has another definition that is not suspended.
+	SourceMayRun bool
 	// Unmodeled has a digest for each field of the unit or its sources that may change the
 	// output, and that rendering ignores.
 	Unmodeled map[string]string

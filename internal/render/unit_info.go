@@ -97,6 +97,8 @@ type unitDependencies struct {
 	unreadable []string
 	// sourceSuspended is true if one of the Flux sources has spec.suspend.
 	sourceSuspended bool
+	// sourceMayRun is true if a suspended source has another definition that is not suspended.
+	sourceMayRun bool
 	// unmodeled has a digest for each field of the definition or its sources that rendering ignores.
 	unmodeled map[string]string
 }

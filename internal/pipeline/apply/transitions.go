@@ -114,7 +114,11 @@ func mayDeliverMachinesOrUnits(u *target.Unit) bool {
 	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || isPartlyUnknown
 }
 
-func resumes(u *target.Unit) bool { return IsSuspended(u.OtherSide) && !IsSuspended(u) }
+// resumes reports whether the change ends a suspension, or may do so with one of several definitions of a source.
+func resumes(u *target.Unit) bool {
+	mayResumeSource := u.SourceMayRun && !u.OtherSide.SourceMayRun && !setsSuspend(u)
+	return IsSuspended(u.OtherSide) && (!IsSuspended(u) || mayResumeSource)
+}
 
 // hidesSourceChange reports whether a change of u's source is invisible. If a GitRepository names a tag
 // that this clone lacks, the work tree is rendered in its place, and the revision is not Exact. That is

@@ -54,6 +54,11 @@ func (f *gapFinder) findConfigUses() (uses []configUse) {
 			uses = append(uses, configUse{Reference: ref, outcome: s.Outcome(ref)})
 		}
 	}
+	for _, o := range f.change.Unaffected {
+		if gk := o.GroupKind(); gk == manifest.NodePool || gk == manifest.HostedCluster {
+			uses = append(uses, lists.Map(kinds.NodeContent(o), func(ref model.Reference) configUse { return configUse{Reference: ref} })...)
+		}
+	}
 	for _, u := range target.DeliveredUnits(headAndBaseUnits(f.change)) {
 		uses = append(uses, f.configUsesOfGeneratedPools(u)...)
 	}

@@ -42,7 +42,7 @@ func evaluateIntermediateStates(change *pipeline.Change, unrendered references.U
 				mayLoseMachines := harmOf(p.Rollout) != machinesStay || scaleDown != nil || p.ScaledDown > 0
 				if outcome != nil && mayLoseMachines {
 					out = append(out, intermediateVerdict{
-						pool: p, target: outcome.Target, StateClass: state.StateClass,
+						pool: p, entry: outcome.Entry, StateClass: state.StateClass,
 						unitStates: unitStatesBehind(p, scope, state), scaleDown: scaleDown,
 					})
 				}
@@ -72,8 +72,8 @@ func scopesOfState(state pipeline.IntermediateState, head *pipeline.Change) []*p
 type intermediateVerdict struct {
 	pool verdict.Pool
 	pipeline.StateClass
-	// target is the pool's management cluster.
-	target target.Key
+	// entry has the definitions of the pool in that state.
+	entry *target.Entry
 	// unitStates has the state that causes the verdict, or else all that may.
 	unitStates []pipeline.UnitState
 	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
@@ -181,10 +181,20 @@ func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
 
 func (intermediate intermediateVerdict) existsIn(mgmt management.Cluster) bool {
 	outcome := mgmt.OutcomeOfPool(intermediate.pool.Rollout)
-	if outcome == nil || outcome.Target != intermediate.target {
+	if outcome == nil || !isSamePool(outcome.Entry, intermediate.entry) {
 		return false
 	}
 	return len(outcome.Old) > 0 && mgmt.ShouldReport(outcome.Old[0])
+}
+
+// isSamePool reports whether two entries of one name are in one management cluster. A state that lacks a repeated pool
+// has other targets than the head, so a common definition in the base counts too.
+func isSamePool(a, b *target.Entry) bool {
+	return a.Target == b.Target || slices.ContainsFunc(a.RenderedInBase, func(old target.DeliveredObject) bool {
+		return slices.ContainsFunc(b.RenderedInBase, func(other target.DeliveredObject) bool {
+			return other.Unit.Unit == old.Unit.Unit && other.Object == old.Object
+		})
+	})
 }
 
 // isWorseThanHead reports whether the pool exists in the management cluster, and the partial

@@ -4,7 +4,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -34,11 +33,7 @@ func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []
 // unreadParts lists the skipped kinds that pools and Clusters refer to outside Cluster API's groups.
 func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	referrers := lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return kinds.ObjectsWithParts(s.Desired, s.Base) })
-	if change.ChangedOnly { // A management cluster has no scope if only skipped objects change in it.
-		for _, u := range headAndBaseUnits(change) {
-			referrers = append(referrers, lists.Map(u.Objects, func(o *render.Object) *model.Object { return o.Object })...)
-		}
-	}
+	referrers = append(referrers, change.Unaffected...)
 
 	var out []kinds.Link
 	seen := map[model.GroupKind]bool{}
