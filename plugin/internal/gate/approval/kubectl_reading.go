@@ -42,14 +42,26 @@ func (e *excerpt) asKubectlReading(secretFields []Reference) Supplement {
 	return Supplement{Name: e.id() + kubectlReading, Digest: e.withoutTokens().digestWithout(secretFields)}
 }
 
-// editsMergedValues reports whether a merge key overrides other values of a manifest than it does in the base.
+// editsMergedValues reports whether kubectl sees an edit at a merge key that v0.16.0 did not report, because it read
+// only kustomize's values:
+//
+//	version: v1.33.1 -> v1.33.2    Only kustomize sees this edit, so an approval of v0.16.0 covers it.
+//	<<: {version: v1.33.1}         Only kubectl would see an edit of this line.
 func (s *manifestCollector) editsMergedValues(o *model.Object) bool {
 	old := getObject(s.base, o.Reference())
 	if old == nil || !old.Rendered() {
 		return false // A cluster does not show how its objects were written.
 	}
-	return !slices.EqualFunc(manifest.MergeDisputes(old), manifest.MergeDisputes(o), func(a, b model.Dispute) bool {
-		return manifest.Canonical(a.Kubectl) == manifest.Canonical(b.Kubectl)
+	before, after := manifest.MergeDisputes(old), manifest.MergeDisputes(o)
+	overridesAlike := func(a, b model.Dispute) bool { return manifest.Canonical(a.Kubectl) == manifest.Canonical(b.Kubectl) }
+	if slices.EqualFunc(before, after, overridesAlike) {
+		return false
+	}
+
+	// An edit of a mapping's own value also begins or ends a dispute, if one version equals the merged value.
+	oldAsKubectl, newAsKubectl := manifest.AsKubectlReads(old), manifest.AsKubectlReads(o)
+	return slices.ContainsFunc(slices.Concat(before, after), func(d model.Dispute) bool {
+		return manifest.Canonical(manifest.ValueAt(oldAsKubectl.Value, d.Keys)) != manifest.Canonical(manifest.ValueAt(newAsKubectl.Value, d.Keys))
 	})
 }
 
