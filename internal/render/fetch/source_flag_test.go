@@ -26,6 +26,7 @@ func TestTokensInPathsAreToldFromNames(t *testing.T) {
 	for _, token := range []string{"Hn4sWd8Yc2KfQ7tM", "qWxZrTbNmKpLvHgF", "3f2a9c1e-7b4d-4e8a-9c21-5d6e7f8a9b0c", "ab3de-fg7hj-k9lm2", "abcdefghijkl1234"} {
 		address := "https://charts.example.com/" + token + "/helm"
 		assert.True(t, HasTokenInPath(address), token)
+		assert.True(t, HasTokenInPath("git@git.example.com:"+token+"/fleet.git"), token)
 		assert.Equal(t, `Get "https://charts.example.com/REDACTED/helm": refused`, printable(`Get "`+address+`": refused`))
 	}
 }

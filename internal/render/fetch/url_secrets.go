@@ -32,14 +32,19 @@ func isRandom(word string) bool {
 	return strings.ContainsFunc(word, unicode.IsDigit) || 3*capitals >= len(word)
 }
 
-// splitPath returns the part of a URL up to its host, and then the segments of its path.
+// splitPath returns the part of a URL before its path, with the separator, and then the segments of the path.
 func splitPath(rawURL string) (origin string, segments []string) {
-	start := 0
+	start, separator := 0, "/"
 	if i := strings.Index(rawURL, "://"); i >= 0 {
 		start = i + len("://")
+	} else if scpLike.MatchString(rawURL) {
+		separator = ":"
 	}
-	parts := strings.Split(rawURL[start:], "/")
-	return rawURL[:start] + parts[0], parts[1:]
+	_, path, hasPath := strings.Cut(rawURL[start:], separator)
+	if !hasPath {
+		return rawURL, nil
+	}
+	return strings.TrimSuffix(rawURL, path), strings.Split(path, "/")
 }
 
 // HasTokenInPath reports whether the path of a URL seems to hold a credential.
@@ -51,14 +56,13 @@ func HasTokenInPath(rawURL string) bool {
 // withoutPathTokens hides the tokens in the paths of a text's URLs.
 func withoutPathTokens(text string) string {
 	return urlInText.ReplaceAllStringFunc(text, func(rawURL string) string {
-		shown, segments := splitPath(rawURL)
-		for _, segment := range segments {
+		origin, segments := splitPath(rawURL)
+		for i, segment := range segments {
 			if isToken(segment) {
-				segment = mask.Redacted
+				segments[i] = mask.Redacted
 			}
-			shown += "/" + segment
 		}
-		return shown
+		return origin + strings.Join(segments, "/")
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -41,41 +42,48 @@ func (f *Flags) approveArgs() []string {
 			values = list.GetSlice()
 		}
 		for i, value := range values {
-			switch name {
-			case "set":
-				args = append(args, flag, f.quoteSetValue(value))
-			case "source":
-				args = append(args, flag, quoteSourceValue(value, i+1))
-			case "context", "cluster", "user", "field-selector":
-				args = append(args, flag, shell.Quote(mask.Text(value)))
-			default: // A Windows path with slashes needs no quotes, which cmd would keep.
-				args = append(args, flag, shell.Quote(mask.Text(filepath.ToSlash(value))))
-			}
+			args = append(args, flag, f.quoteArgument(name, value, i+1))
 		}
 	}
 	return args
 }
 
-// quoteSetValue quotes the NAME=VALUE of --set for a shell. A secret or unprintable value becomes
-// ${NAME:?}, which fails if the variable is unset: an empty value would approve a different change.
+// quoteArgument quotes the nth argument of a flag for a shell. A secret becomes a variable such as ${UNRELATED_1:?},
+// which fails if it is unset: an empty value would approve a different change.
+func (f *Flags) quoteArgument(flag, argument string, n int) string {
+	switch flag {
+	case "set":
+		return f.quoteSetValue(argument)
+	case "source":
+		return quoteSourceValue(argument, n)
+	}
+
+	switch {
+	case cli.MayBeSecret(flag, argument):
+		return shell.Variable("", strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))+"_"+strconv.Itoa(n))
+	case slices.Contains([]string{"context", "cluster", "user", "field-selector"}, flag):
+		return shell.Quote(argument)
+	}
+	return shell.Quote(filepath.ToSlash(argument)) // A Windows path with slashes needs no quotes, which cmd would keep.
+}
+
+// quoteSetValue quotes the NAME=VALUE of --set. A secret or unprintable value becomes ${NAME:?}.
 func (f *Flags) quoteSetValue(pair string) string {
 	name, value, _ := strings.Cut(pair, "=")
-	looksSecret := mask.IsCredentialPath(name) || mask.ContainsSecret(value)
-	reportsWouldMaskIt := mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
-	unprintable := report.Clean(value) != value
-	if value != "" && (looksSecret || reportsWouldMaskIt || unprintable) {
+	hasValueOfSecret := f.Input.Variables.Mask(value) != value
+	if cli.MayBeSecret("set", pair) || hasValueOfSecret || report.Clean(value) != value {
 		return shell.Variable(name+"=", name)
 	}
 	return shell.Quote(pair)
 }
 
-// quoteSourceValue quotes the URL=PATH of the nth --source for a shell. A local copy needs no login, but a
-// token in the URL's path is part of the repository's name, so that URL becomes ${SOURCE_URL_n:?}.
+// quoteSourceValue quotes the URL=PATH of the nth --source. A local copy needs no login, but a token in the
+// URL's path is part of the repository's name, so that URL becomes ${SOURCE_URL_n:?}.
 func quoteSourceValue(pair string, n int) string {
 	url, dir, _ := strings.Cut(pair, "=")
 	dir = mask.Text(filepath.ToSlash(dir))
-	if url = fetch.WithoutLogin(url); fetch.HasTokenInPath(url) {
+	if url = fetch.WithoutLogin(url); cli.MayBeSecret("source", url) {
 		return shell.Variable("", "SOURCE_URL_"+strconv.Itoa(n)) + shell.Quote("="+dir)
 	}
-	return shell.Quote(mask.Text(url) + "=" + dir)
+	return shell.Quote(url + "=" + dir)
 }

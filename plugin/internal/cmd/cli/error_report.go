@@ -34,17 +34,17 @@ func (o *OutputOptions) WriteErrorAsMarkdown(failure error) {
 	}
 }
 
-// withoutSecretArguments replaces each argument that may be a secret by the name of its flag. CI hides a job's
-// secrets in its log but not in a comment, and an error about a mistaken flag usually quotes the argument.
+// withoutSecretArguments replaces each argument that may be a secret by the name of its flag. An error about a
+// mistaken flag usually quotes the argument, which may have been meant for another flag. So this also replaces
+// every NAME=VALUE, and a revision that is no commit id.
 func (o *OutputOptions) withoutSecretArguments(message string) string {
 	o.Flags.VisitAll(func(flag *pflag.Flag) {
-		values := []string{flag.Value.String()}
-		if list, ok := flag.Value.(pflag.SliceValue); ok {
-			values = list.GetSlice()
-		}
-		for _, value := range lists.Filter(values, mayBeSecret) {
-			if flag.Name != "base-ref" || !commitID.MatchString(value) {
-				message = strings.ReplaceAll(message, value, "[argument of --"+flag.Name+"]")
+		for _, argument := range argumentsOf(flag) {
+			_, err := os.Lstat(argument)
+			isPair := err != nil && len(argument) > 1 && strings.Contains(argument, "=")
+			isCommit := flag.Name == "base-ref" && commitID.MatchString(argument)
+			if !isCommit && (isPair || MayBeSecret("", argument)) {
+				message = strings.ReplaceAll(message, argument, "[argument of --"+flag.Name+"]")
 			}
 		}
 	})
@@ -53,12 +53,6 @@ func (o *OutputOptions) withoutSecretArguments(message string) string {
 
 // commitID matches a commit, also at the start of a range.
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}\b`)
-
-// mayBeSecret is true for NAME=VALUE and for a generated word, unless a file has that name.
-func mayBeSecret(argument string) bool {
-	_, err := os.Lstat(argument)
-	return err != nil && (len(argument) > 1 && strings.Contains(argument, "=") || fetch.HasTokenInPath("/"+argument))
-}
 
 // maxErrorBytes keeps a long list of errors far below the size that GitHub allows for a comment.
 const maxErrorBytes = 8000

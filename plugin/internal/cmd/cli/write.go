@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -64,7 +65,11 @@ func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error
 		}
 		return nil
 	}
-	if !o.Variables.Secret() {
+	var secretsOfFlags *regexp.Regexp
+	if dest.Format.Name == "markdown" {
+		secretsOfFlags = o.secretValuesPattern()
+	}
+	if !o.Variables.Secret() && secretsOfFlags == nil {
 		return o.writeTo(dest, render)
 	}
 
@@ -73,8 +78,12 @@ func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error
 	if err := render(&buf); err != nil {
 		return err
 	}
+	masked := report.MaskOutput(buf.Bytes(), o.Variables.Mask)
+	if secretsOfFlags != nil {
+		masked = withoutSecretValues(masked, secretsOfFlags)
+	}
 	return o.writeTo(dest, func(w io.Writer) error {
-		_, err := io.WriteString(w, report.MaskOutput(buf.Bytes(), o.Variables.Mask))
+		_, err := io.WriteString(w, masked)
 		return err
 	})
 }
