@@ -112,7 +112,7 @@ func (g gated) testScenarios(t *testing.T, approveFlags string, requireRemoval f
 		require.Equal(t, "v1.32.1 4", g.livePool(t, "web"))
 	})
 	step(t, "an approved rollout is applied", func(t *testing.T) {
-		g.shell(t, "kubectl rollout-pin approve web -f . --base-ref HEAD^ --reason upgrade "+approveFlags)
+		g.shell(t, "kubectl rollout-pin approve web -f . --base-ref HEAD^ --reason upgrade --not-before 0s "+approveFlags)
 		g.requireApplied(t)
 		require.Equal(t, "v1.32.2 4", g.livePool(t, "web"))
 	})

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
@@ -66,28 +65,6 @@ func areDirsOfDifferentApplications(a, b string) bool {
 	return a != b && isApplicationDir(a) && isApplicationDir(b)
 }
 
-// applicationDirs returns the application folders and single hooks in the repository, by the
-// "Kind/namespace/name" of their Applications. It leaves out the folders from which the setting approvalsDir accepts no approval.
-func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
-	dirs := map[string]string{}
-	if change.Units == nil {
-		return dirs
-	}
-
-	repository := run.Policy.Repository()
-	for _, app := range change.Units.Head {
-		if app.Kind != manifest.Application.Kind || app.Definition == nil {
-			continue
-		}
-		for _, source := range app.Definition.Get("spec", "sources").Items() {
-			if dir := approvalsDirOfHook(repository, app.Name, source); dir != "" && acceptsApprovalsIn(run.Policy, dir) {
-				dirs[app.Key()] = dir
-			}
-		}
-	}
-	return dirs
-}
-
 // approvalsDirOfHook returns the folder from which a source of an Application delivers approvals. It returns ""
 // if the source is not that Application's hook.
 func approvalsDirOfHook(repository, application string, source model.Value) string {
@@ -116,8 +93,8 @@ func approvalsDirOfHook(repository, application string, source model.Value) stri
 // If the Application alone already delivers that file from another of its sources, the file stays there:
 // that folder may have reviewers, and a source fails if its folder is gone.
 func deliveredDir(run *gateRun, desired *model.Snapshot, application, fileName string) string {
-	applicationDir := run.applicationDirs[application]
-	if applicationDir == "" {
+	applicationDir := run.preflights.dirs[application]
+	if applicationDir == "" || !acceptsApprovalsIn(run.Policy, applicationDir) {
 		return ""
 	}
 

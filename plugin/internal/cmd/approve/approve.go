@@ -74,7 +74,8 @@ machines, you must approve again. Scaling the pool does not invalidate the appro
 approval too, which is valid only for the new size.
 
 If a pool already has a valid approval, approve leaves that approval unchanged, unless you name the
-pool or set a maintenance window with --not-before or --until.
+pool or set a maintenance window with --not-before or --until. If a new approval replaces one whose
+window has not opened yet, the new one keeps that window, unless you set another.
 
 If the change would void a merged approval although the pool's machines are not affected, approve
 updates that approval, so that both commits can be applied together.`,
@@ -175,9 +176,9 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	store := o.openStore(ctx, run, plan)
 
 	for i := range plan.toWrite {
-		r := &plan.toWrite[i]
-		r.Reason, r.NotBefore, r.Until = o.reason, o.windowStart, o.windowEnd
+		plan.toWrite[i].Reason = o.reason
 	}
+	plan.keptWindows = o.setWindows(plan.toWrite, store)
 	// If everything is approved already, --dir asks to move the approvals there.
 	if len(plan.toWrite) == 0 && o.dir != "" {
 		plan = planMoveToDir(plan.alreadyApproved, store)
@@ -202,10 +203,12 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	o.print(plan, store.updated, store.dropped, edits)
+	o.print(plan, store, edits)
 	if len(plan.toWrite) > 0 {
 		o.warnOfSharedChart(run, store.dir)
-		o.warnIfNotDelivered(store.dir)
+		if !o.warnIfPreflightCannotSee(run, store, plan.toWrite) {
+			o.warnIfNotDelivered(store.dir)
+		}
 	} else if advice := adviceIfBehind(ctx, run, writtenRef); advice != "" {
 		fmt.Fprintln(o.Out, advice)
 	}
@@ -250,8 +253,8 @@ type gateRun struct {
 	// report and managementClusters are empty if no change is compared.
 	report             *report.Check
 	managementClusters []*approval.Matcher
-	// applicationDirs has, by Application, the folder of approvals that its preflight delivers.
-	applicationDirs map[string]string
+	// preflights are the repository's hooks for Argo CD.
+	preflights argoPreflights
 	// predictions are the errors that can be accepted, and namedRules the arguments that name their rules.
 	predictions []evaluate.Prediction
 	namedRules  map[string]bool
@@ -299,7 +302,7 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 	}
 	run := &gateRun{Request: req, ledger: result.Ledger, managementClusters: result.Evaluation.Gate.Targets}
 	run.predictions, run.namedRules = result.Evaluation.Predictions, namedRules
-	run.applicationDirs = applicationDirs(run, result.Change)
+	run.preflights = findPreflights(ctx, run, result.Change)
 	run.releases, err = findNamedReleases(ctx, req, result, o.subjectNames(run))
 	run.report = run.releases.whole.Report
 	return run, err

@@ -27,7 +27,7 @@ func TestNothingToApproveMeansNothingToCommit(t *testing.T) {
 		var out strings.Builder
 		o := approveOptions{Shared: new(cli.Shared)}
 		o.Out = &out
-		o.print(approvalPlan{}, nil, nil, edits)
+		o.print(approvalPlan{}, new(approvalStore), edits)
 		return out.String()
 	}
 	assert.Equal(t, "Nothing to approve.\n", printed())

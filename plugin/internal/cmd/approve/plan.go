@@ -24,6 +24,8 @@ import (
 // approvalPlan lists the approvals that a run writes, and those that it leaves as they are.
 type approvalPlan struct {
 	toWrite, alreadyApproved []approvalRecord
+	// keptWindows are those of toWrite that have taken over the window of an earlier approval.
+	keptWindows []approval.Entry
 }
 
 // plan decides which approvals to write. It changes no file.
@@ -145,11 +147,12 @@ func nameOf(r rollout.Rollout) poolname.Pool {
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
 	record.Sources = append(record.Sources, needed.inherited...)
-	record.deletedCluster = needed.deletedCluster
+	record.deletedCluster, record.deliveredBy = needed.deletedCluster, needed.deliveredBy
 	if len(needed.deliveredBy) > 0 {
 		// The preflight Job of an Argo CD Application needs the approval in a folder that this Application applies.
 		applier := needed.deliveredBy[0]
 		record.deliveredDir = deliveredDir(run, desired, applier, record.fileName())
+		record.assumedHook = run.preflights.assumedHookFor(applier, run.Policy)
 	}
 	// Put the approval into the pool's namespace, unless the change may delete that namespace.
 	poolRemains := needed.Action == approval.Replace

@@ -14,7 +14,8 @@ import (
 
 const maxListedLines = 15
 
-func (o *approveOptions) print(plan approvalPlan, updated, dropped []approval.Entry, edits []fileEdit) {
+func (o *approveOptions) print(plan approvalPlan, store *approvalStore, edits []fileEdit) {
+	updated, dropped := store.updated, store.dropped
 	approved, removed, files := "Approved", "Removed these approvals:", "Commit these files with the change:"
 	update := "Updated"
 	if o.dryRun {
@@ -33,6 +34,7 @@ func (o *approveOptions) print(plan approvalPlan, updated, dropped []approval.En
 	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.Entry) }))
 	o.printList(update+" these merged approvals, so that they stay valid:", lists.Distinct(lists.Map(updated, describeEntry)))
 	o.printList(removed, lists.Map(dropped, describeEntry))
+	o.printWindows(plan.keptWindows, lostWindows(dropped, plan.toWrite, store.now), store.now)
 	o.printList(files, lists.Map(edits, fileEdit.String))
 }
 

@@ -26,6 +26,10 @@ type approvalRecord struct {
 	namespace, configMapName string
 	// deliveredDir is a folder that only the pool's Application delivers, or "" if none is known.
 	deliveredDir string
+	// deliveredBy is that of the neededApproval. Its first item is "" for a pool in a plain folder.
+	deliveredBy []string
+	// assumedHook takes the place of the default folder if the pool's Application seems to be in another repository.
+	assumedHook string
 	// staysUnmarked is true if an entry of an earlier release is only moved, and must cover as much as before.
 	staysUnmarked bool
 	// deletedCluster is that of the neededApproval. It is only printed.
@@ -193,11 +197,13 @@ func (s *approvalStore) dropExpired(now time.Time) {
 	}
 }
 
+func (s *approvalStore) entriesReplacedBy(r approvalRecord) []approval.Entry {
+	return lists.FlatMap(s.filesOf(r.Subject, r.Target), func(f *approvalFile) []approval.Entry { return lists.Filter(f.entries, s.replacedBy(r)) })
+}
+
 func (s *approvalStore) findReplaced(r approvalRecord) (approval.Entry, bool) {
-	for _, f := range s.filesOf(r.Subject, r.Target) {
-		if i := slices.IndexFunc(f.entries, s.replacedBy(r)); i >= 0 {
-			return f.entries[i], true
-		}
+	if replaced := s.entriesReplacedBy(r); len(replaced) > 0 {
+		return replaced[0], true
 	}
 	return approval.Entry{}, false
 }
@@ -210,10 +216,10 @@ func (s *approvalStore) dirFor(r approvalRecord) string {
 		return s.dir
 	case r.deliveredDir != "":
 		return r.deliveredDir
-	case existing != nil:
+	case existing != nil && existing.dir != s.dir:
 		return existing.dir
 	}
-	return s.dir
+	return cmp.Or(r.assumedHook, s.dir)
 }
 
 // withoutOtherApplications leaves out the files in the folders of other Applications than that of f.

@@ -1,0 +1,146 @@
+package approve
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// argoPreflights says where the repository's preflights for Argo CD look for approvals. CI finds an approval in any
+// folder, so one in the wrong place is noticed only when the merged change cannot sync.
+type argoPreflights struct {
+	repository string
+	// definitions has the Applications, Kustomizations and the like of the input, by "Kind/namespace/name".
+	definitions map[string]*model.Object
+	// dirs has, by Application, the folder of approvals that its hook delivers.
+	dirs map[string]string
+	// foreignHooks belong to single Applications that the input lacks, usually because another repository has them.
+	foreignHooks []string
+	// foreignCharts are the folders of approvals in the shared hooks that no Application of the input uses.
+	foreignCharts []string
+}
+
+func findPreflights(ctx context.Context, run *gateRun, change *pipeline.Change) argoPreflights {
+	p := argoPreflights{repository: run.Policy.Repository(), definitions: map[string]*model.Object{}, dirs: map[string]string{}}
+	if change.Units == nil {
+		return p
+	}
+
+	applications, usedCharts := map[string]bool{}, map[string]bool{}
+	for _, u := range change.Units.Head {
+		if u.Definition == nil {
+			continue
+		}
+		p.definitions[u.Key()] = u.Definition.Object
+		if u.Kind != manifest.Application.Kind {
+			continue
+		}
+		applications[u.Name] = true
+		for _, source := range u.Definition.Get("spec", "sources").Items() {
+			if dir := approvalsDirOfHook(p.repository, u.Name, source); dir != "" {
+				p.dirs[u.Key()] = dir
+				usedCharts[filepath.Dir(dir)] = true
+			}
+		}
+	}
+
+	for _, hook := range hooksWithFile(ctx, p.repository, install.JobFile) {
+		if application := gatedByHookIn(hook); application != "" && !applications[application] {
+			p.foreignHooks = append(p.foreignHooks, hook)
+		}
+	}
+	for _, chart := range hooksWithFile(ctx, p.repository, hooks.SharedApprovalsTemplate) {
+		if dir := filepath.Join(chart, hooks.SharedApprovalsDir); !usedCharts[dir] {
+			p.foreignCharts = append(p.foreignCharts, dir)
+		}
+	}
+	return p
+}
+
+// hooksWithFile lists the folders named hook that have a file, even if that is not committed yet.
+func hooksWithFile(ctx context.Context, repository, file string) []string {
+	// Without a git repository, nothing is listed.
+	names, _ := git.Run(ctx, repository, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", path.Join("*", "hook", file))
+	return lists.SortedUnique(lists.FilterMap(strings.Split(names, "\x00"), func(name string) (string, bool) {
+		return workdir.RelativePath(filepath.Join(repository, strings.TrimSuffix(name, file))), name != ""
+	}))
+}
+
+// assumedHookFor returns the only hook that may belong to the unknown Application of a pool, or "". applier names
+// what the input shows to apply the pool, which is no Flux or Argo CD object in that case.
+func (p argoPreflights) assumedHookFor(applier string, policy checkrun.Policy) string {
+	if p.definitions[applier] != nil || len(p.foreignHooks) != 1 || len(p.foreignCharts) > 0 || !acceptsApprovalsIn(policy, p.foreignHooks[0]) {
+		return ""
+	}
+	return p.foreignHooks[0]
+}
+
+// betterDirs returns the folders in which a preflight of the applier looks, unless it may look in dir too.
+func (p argoPreflights) betterDirs(applier, dir string) []string {
+	_, isInChart := enclosingChart(dir)
+	if isInChart || kustomizationDelivering(filepath.Clean(dir)) != "" {
+		return nil
+	}
+
+	if definition := p.definitions[applier]; definition != nil {
+		own := p.dirs[applier]
+		if own == "" || own == dir || slices.ContainsFunc(definition.Get("spec", "sources").Items(), p.readsDir(dir)) {
+			return nil
+		}
+		return []string{own}
+	}
+	if isApplicationDir(dir) || hasOtherManifests(dir) { // The unknown Application may well render that folder.
+		return nil
+	}
+	return slices.Concat(p.foreignHooks, lists.Map(p.foreignCharts, func(dir string) string { return filepath.Join(dir, "APPLICATION") }))
+}
+
+// readsDir returns a test for the sources of an Application that include a folder.
+func (p argoPreflights) readsDir(dir string) func(model.Value) bool {
+	return func(source model.Value) bool {
+		sourcePath := source.Get("path").Text()
+		folder := workdir.RelativePath(filepath.Join(p.repository, sourcePath))
+		return sourcePath != "" && (folder == dir || manifest.IsTrue(source.Get("directory", "recurse")) && isInside(folder, dir))
+	}
+}
+
+// warnIfPreflightCannotSee warns of the approvals that were written where a preflight does not look, and reports
+// whether there are any. It also says if it has assumed which Application applies a pool.
+func (o *approveOptions) warnIfPreflightCannotSee(run *gateRun, store *approvalStore, records []approvalRecord) (hasWarned bool) {
+	remedy := "Repeat this command with --dir and the folder of the pools' Application"
+	if run.Policy.OnlyApprovalsDir() != "" {
+		remedy = "Make sure that the setting approvalsDir on the base branch includes the folder of the pools' Application. Then repeat this command with --dir and that folder"
+	}
+
+	var messages []string
+	for _, r := range lists.Filter(records, func(r approvalRecord) bool { return len(r.deliveredBy) > 0 }) {
+		dir := store.dirFor(r)
+		if better := run.preflights.betterDirs(r.deliveredBy[0], dir); len(better) > 0 {
+			hasWarned = true
+			messages = append(messages, "warning: the Argo CD preflight sees only the approvals that its Application renders, and nothing shows that it renders "+dir+
+				". It looks in "+lists.JoinAtMost(better, cli.DefaultLimit)+". "+remedy+".")
+		} else if dir == r.assumedHook && !store.dirIsExplicit {
+			messages = append(messages, "note: the input lacks Application "+gatedByHookIn(dir)+", whose preflight is in "+dir+
+				". If another Application applies these pools, choose a folder with --dir.")
+		}
+	}
+	for _, message := range lists.Distinct(messages) {
+		fmt.Fprintln(o.ErrOut, report.Clean(message))
+	}
+	return hasWarned
+}
