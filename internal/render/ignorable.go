@@ -47,10 +47,24 @@ func FindIgnorableFolder(u *Unit, gap Gap) (IgnorableFolder, bool) {
 	if around := lists.Filter(g.Paths, func(named string) bool { return revision.Within(dir, named) }); len(around) > 0 {
 		fromNamedFolder = strings.TrimPrefix(dir+"/", innermost(around)+"/")
 	}
-	if dir == "." || fromNamedFolder == "" || u.LeadsToPools() || g.isUsedFromOutside(dir) || g.folderMayAffectMachines(dir) {
+	if dir == "." || fromNamedFolder == "" || u.leadsToPoolsFrom(dir) || g.isUsedFromOutside(dir) || g.folderMayAffectMachines(dir) {
 		return IgnorableFolder{}, false
 	}
 	return IgnorableFolder{Path: g.Display(dir), Glob: path.Join(fromNamedFolder, "**")}, true
+}
+
+// leadsToPoolsFrom is LeadsToPools for a unit in dir. The gate assumes that an Application whose path does not exist
+// may lead to pools, but that does not count in a skeleton: the path of its template never exists.
+func (u *Unit) leadsToPoolsFrom(dir string) bool {
+	tree := u.node.Graph.Tree
+	isSkeleton := slices.ContainsFunc(lists.Filter(tree.Files(dir), MayAffectOutput), func(name string) bool {
+		data, _ := tree.ReadFile(name) // folderMayAffectMachines deals with a file that cannot be read.
+		return manifest.ContentMentionedIn(string(data)).Has(manifest.Definitions) && !mentionsMachinesOrUnits(string(data))
+	})
+	if isSkeleton {
+		return u.node.findPoolEvidence() != noPools || u.node.childrenShowPools()
+	}
+	return u.LeadsToPools()
 }
 
 // plainPath matches a path that needs no escaping in a glob.
@@ -116,5 +130,36 @@ var (
 
 func mentionsMachinesOrUnits(text string) bool {
 	return kinds.MentionsMachineAPI(text) || machineKindName.MatchString(text) || HasMachineValues(text) ||
-		manifest.ContentMentionedIn(text).Has(manifest.Definitions)
+		slices.ContainsFunc(documentSeparator.Split(text, -1), mayDefineUnit)
 }
+
+// mayDefineUnit reports whether a document mentions a Flux or Argo CD object that somebody could apply. Nobody
+// can apply one whose own name is still a placeholder of a skeleton.
+func mayDefineUnit(document string) bool {
+	if !manifest.ContentMentionedIn(document).Has(manifest.Definitions) {
+		return false
+	}
+	objects := ownMetadata.FindAllStringSubmatch(document, -1)
+	return len(objects) == 0 || slices.ContainsFunc(objects, func(metadata []string) bool { return !hasPlaceholderName(metadata[1]) })
+}
+
+// hasPlaceholderName takes what follows "metadata:". A label that is called name is indented more, and does not count.
+func hasPlaceholderName(metadata string) bool {
+	firstLine, block, _ := strings.Cut(metadata, "\n")
+	if name, isFlowMapping := strings.CutPrefix(strings.TrimSpace(firstLine), "{"); isFlowMapping {
+		return placeholderName.MatchString(strings.TrimSpace(name))
+	}
+	indent := block[:len(block)-len(strings.TrimLeft(block, " "))]
+	return slices.ContainsFunc(strings.Split(block, "\n"), func(line string) bool {
+		return placeholderName.MatchString(strings.TrimPrefix(line, indent))
+	})
+}
+
+var (
+	documentSeparator = regexp.MustCompile(`(?m)^---`)
+	// ownMetadata matches the metadata of a document, but not that of a template within it.
+	ownMetadata = regexp.MustCompile(`(?m)^metadata:(.*(?:\n(?: |\{%|#).*)*)`)
+	// placeholderName matches a name with ${{ values.name }} of Backstage, or {{ cookiecutter.name }}. It matches
+	// neither {{ .Values.name }} of Helm nor ${NAME} of Flux, because those tools apply the result.
+	placeholderName = regexp.MustCompile(`^name:[^#,{]*\{\{-?\s*[A-Za-z_][\w.()\[\]'"]*\s*(\||-?\}\})`)
+)

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
 // An ApplicationSet may generate Applications from data outside the repository:
@@ -99,7 +100,7 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 		return gap
 	case needsClusters:
 		gap := render.NewGap(err.Error(), "add Argo CD's cluster Secrets to the input, without credentials, and where no sync applies them over the real ones "+
-			"(the base needs them too, so approve and merge them first, in a separate change)")
+			"(the base needs them too, so approve and merge them first, in a separate change; "+project.FileURL("docs/repositories.md")+"#cluster-secrets has an example)")
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = render.OrMarkSetUnrelated
 		return gap

@@ -37,8 +37,8 @@ func TestInitEndsWithStepsThatUnblockCommits(t *testing.T) {
 
 	report := runInit(t, "--write", "--ci", "github", "--plugin-repository", "https://example.com/plugin", "--plugin-version", "v1.0.0")
 	assert.Contains(t, report, "blocked 4 and passed 0")
-	assert.Regexp(t, `1\. \(may unblock 2 commits\) .* --ignore 'portal/skeleton/\*\*' # blocked 2 commits 2\. \(may unblock 1 commit\) Run .* --unrelated \S*dns # blocked 1 commit `+
-		`For 3 of 4 commits, the block may be a false alarm\..* leave the job optional .* required check`, report)
+	assert.Regexp(t, `1\. \(may unblock 2 commits\) .* Add it to the setting ignorePaths .* --ignore 'portal/skeleton/\*\*' # blocked 2 commits 2\. \(may unblock 1 commit\) Run .* --unrelated \S*dns # blocked 1 commit `+
+		`4\. To validate the templates .* For 3 of 4 commits, the block may be a false alarm\..* leave the job optional .* required check`, report)
 	assert.Equal(t, 1, strings.Count(report, "init --fetch"))
 
 	// The user uncomments the proposals. Only the real rollout stays blocked.
@@ -52,27 +52,35 @@ func TestInitEndsWithStepsThatUnblockCommits(t *testing.T) {
 
 func TestOnlyAHarmlessTemplateIsProposedAsAPathToIgnore(t *testing.T) {
 	const kustomization = "portal/skeleton/kustomization.yaml"
+	application := func(name string) edits {
+		return edits{"portal/skeleton/app.yaml": textedit.First(argoApplication, "name: pools", `name: "`+name+`"`, "path: pools", "path: services/new")}
+	}
 	for name, tc := range map[string]struct {
 		files edits
 		// folder is given to --filename.
 		folder, wantGlob string
 	}{
-		"a plain skeleton":            {folder: ".", wantGlob: "portal/skeleton/**"},
-		"a glob starts at --filename": {folder: "portal", wantGlob: "skeleton/**"},
-		"it includes a harmless base": {files: edits{kustomization: skeletonWith("../base"), "portal/base/a.yaml": account}, folder: ".", wantGlob: "portal/skeleton/**"},
+		"a plain skeleton":                      {folder: ".", wantGlob: "portal/skeleton/**"},
+		"a glob starts at --filename":           {folder: "portal", wantGlob: "skeleton/**"},
+		"it includes a harmless base":           {files: edits{kustomization: skeletonWith("../base"), "portal/base/a.yaml": account}, folder: ".", wantGlob: "portal/skeleton/**"},
+		"it has the template of an Application": {files: application("${{ values.name }}"), folder: ".", wantGlob: "portal/skeleton/**"},
+		"that template is for cookiecutter":     {files: application("{{ cookiecutter.name | lower }}"), folder: ".", wantGlob: "portal/skeleton/**"},
 
-		"it has a pool":                {files: edits{"portal/skeleton/pool.txt.yaml": "{% raw %}\n" + poolAt("v1.32.0")}, folder: "."},
-		"it patches a machine kind":    {files: edits{kustomization: skeletonWith("a.yaml") + "patches: [{path: a.yaml, target: {kind: NodePool}}]\n"}, folder: "."},
-		"it includes a pool's folder":  {files: edits{kustomization: skeletonWith("../../pools")}, folder: "."},
-		"it includes one through two":  {files: edits{kustomization: skeletonWith("../base"), "portal/base/kustomization.yaml": skeletonWith("../../pools")}, folder: "."},
-		"it includes a computed path":  {files: edits{kustomization: skeletonWith("../../{{ values.site }}")}, folder: "."},
-		"it includes a remote base":    {files: edits{kustomization: skeletonWith("https://example.com/base.git")}, folder: "."},
-		"a flow list has a remote":     {files: edits{kustomization: skeletonWith("a.yaml") + "components: [a, 'https://example.com/a.git']\n"}, folder: "."},
-		"a computed path has a prefix": {files: edits{kustomization: skeletonWith("./../../{{ values.site }}")}, folder: "."},
-		"it renders a chart":           {files: edits{kustomization: skeletonWith("a.yaml") + "helmCharts:\n- name: site\n  repo: https://example.com\n"}, folder: "."},
-		"it defines an Application":    {files: edits{"portal/skeleton/app.yaml": argoApplication}, folder: "."},
-		"Argo CD applies it":           {files: edits{"apps/portal.yaml": textedit.First(argoApplication, "path: pools", "path: portal/skeleton")}, folder: "."},
-		"an ApplicationSet may use it": {files: edits{"apps/portal.yaml": textedit.First(siteSet, "sites/{{name}}", "portal/{{name}}")}, folder: "."},
+		"Flux completes the Application's name": {files: application("${NAME}"), folder: "."},
+		"Helm completes the Application's name": {files: application("{{ .Values.name }}"), folder: "."},
+		"a real Application follows a template": {files: edits{"portal/skeleton/app.yaml": application("${{ values.name }}")["portal/skeleton/app.yaml"] + "\n---\n" + argoApplication}, folder: "."},
+		"it has a pool":                         {files: edits{"portal/skeleton/pool.txt.yaml": "{% raw %}\n" + poolAt("v1.32.0")}, folder: "."},
+		"it patches a machine kind":             {files: edits{kustomization: skeletonWith("a.yaml") + "patches: [{path: a.yaml, target: {kind: NodePool}}]\n"}, folder: "."},
+		"it includes a pool's folder":           {files: edits{kustomization: skeletonWith("../../pools")}, folder: "."},
+		"it includes one through two":           {files: edits{kustomization: skeletonWith("../base"), "portal/base/kustomization.yaml": skeletonWith("../../pools")}, folder: "."},
+		"it includes a computed path":           {files: edits{kustomization: skeletonWith("../../{{ values.site }}")}, folder: "."},
+		"it includes a remote base":             {files: edits{kustomization: skeletonWith("https://example.com/base.git")}, folder: "."},
+		"a flow list has a remote":              {files: edits{kustomization: skeletonWith("a.yaml") + "components: [a, 'https://example.com/a.git']\n"}, folder: "."},
+		"a computed path has a prefix":          {files: edits{kustomization: skeletonWith("./../../{{ values.site }}")}, folder: "."},
+		"it renders a chart":                    {files: edits{kustomization: skeletonWith("a.yaml") + "helmCharts:\n- name: site\n  repo: https://example.com\n"}, folder: "."},
+		"it defines an Application":             {files: edits{"portal/skeleton/app.yaml": argoApplication}, folder: "."},
+		"Argo CD applies it":                    {files: edits{"apps/portal.yaml": textedit.First(argoApplication, "path: pools", "path: portal/skeleton")}, folder: "."},
+		"an ApplicationSet may use it":          {files: edits{"apps/portal.yaml": textedit.First(siteSet, "sites/{{name}}", "portal/{{name}}")}, folder: "."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			enterHistory(t, fluxFleet.and(edits{kustomization: skeletonWith("ingress.yaml"), "portal/skeleton/account.yaml": account}).and(tc.files))

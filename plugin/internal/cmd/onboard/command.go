@@ -184,12 +184,14 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		Releases:    survey.releases, // for the setting "releases"
 		Files:       []File{},
 		Notes:       []string{},
+
+		hasSettingsFile: o.write || o.flags.Input.Loaded.File != "",
 	}
 	o.setup.adaptTo(survey, r.mask)
 
 	result.Notes = append(result.Notes, o.repositoryNotes(survey)...)
 	result.releaseNote, result.refusedHostsNote = o.setup.releaseNote(survey), r.refusedHostsNote()
-	result.Notes = append(result.Notes, lists.Filter([]string{result.releaseNote, historyNote, result.refusedHostsNote}, func(note string) bool { return note != "" })...)
+	result.Notes = append(result.Notes, lists.Filter([]string{result.releaseNote, historyNote, result.refusedHostsNote, result.newHostsNote()}, func(note string) bool { return note != "" })...)
 	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
 		return err
 	}

@@ -55,6 +55,17 @@ func (r *replayer) refusedHostsNote() string {
 	return r.mask("Downloads were refused. If you trust these hosts, add " + shell.Command("--fetch-allow %s", strings.Join(hosts, ",")) + ".")
 }
 
+// newHostsNote is "" unless a past commit began to download from a host, which CI would have refused.
+func (r *Report) newHostsNote() string {
+	commits := lists.Filter(r.Commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
+	if len(commits) == 0 {
+		return ""
+	}
+	hosts := lists.SortedUnique(lists.FlatMap(commits, func(c Commit) []string { return c.NewHosts }))
+	return "CI downloads from a new host only if the setting fetchAllow on the base branch lists that host, so merge that setting first. " +
+		plural.Count(len(commits), "commit") + " began to download from a new host (" + lists.JoinAtMost(hosts, maxUnits) + ")."
+}
+
 // falseBlocksNote comes before any advice to require the job.
 func (r *Report) falseBlocksNote() string {
 	note := fmt.Sprintf("For %d of %s, the block may be a false alarm. A required job would stop each such change until you approve it.",

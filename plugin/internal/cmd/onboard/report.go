@@ -25,6 +25,8 @@ type Report struct {
 
 	// releaseNote and refusedHostsNote are those of the notes that the text lists among its steps. Each may be "".
 	releaseNote, refusedHostsNote string
+	// hasSettingsFile is true if that file exists, or is written by this run.
+	hasSettingsFile bool
 	// conclusion has the last of the notes, which follow the steps in the text.
 	conclusion []string
 }

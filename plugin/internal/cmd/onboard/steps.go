@@ -31,7 +31,7 @@ type proposedFlag struct {
 // steps lists what the user can do, ordered by the number of commits that each step would unblock. Among equals,
 // a step that lets the gate see more comes before one that exempts something from it.
 func (r *Report) steps() []step {
-	steps := slices.Concat(r.downloadSteps(), r.releaseSteps(), r.repairSteps(), r.unrelatedSteps(), r.ignoreSteps())
+	steps := slices.Concat(r.downloadSteps(), r.releaseSteps(), r.repairSteps(), r.unrelatedSteps(), r.ignoreSteps(), r.noteSteps())
 	for _, c := range lists.Filter(r.Commits, func(c Commit) bool { return c.isUnblockedBy(steps) }) {
 		for i := range steps {
 			if slices.ContainsFunc(c.obstacles, steps[i].removes) {
@@ -73,6 +73,9 @@ func (r *Report) downloadSteps() (steps []step) {
 	}
 	if r.refusedHostsNote != "" {
 		add(hostRefused, r.refusedHostsNote)
+	}
+	if note := r.newHostsNote(); note != "" {
+		add(hostIsNew, note)
 	}
 	if failed := r.unitsWith(downloadFailed); len(failed) > 0 {
 		add(downloadFailed, "A download failed for "+lists.JoinAtMost(failed, maxFiles)+" (-o wide shows why). "+
@@ -121,6 +124,25 @@ func isOfUnits(parts []Unreadable) func(obstacle) bool {
 	}
 }
 
+// noteSteps has the notes about clusterctl's templates and about CRDs, which ask the user to act too.
+func (r *Report) noteSteps() (steps []step) {
+	if len(r.clusterctlTemplates) > 0 {
+		steps = append(steps, step{text: r.templatesNote(), removes: func(o obstacle) bool { return slices.Contains(r.clusterctlTemplates, o.file) }})
+	}
+	if slices.Contains(r.Notes, r.crdsNote()) {
+		steps = append(steps, step{text: r.crdsNote(), removes: func(obstacle) bool { return false }})
+	}
+	return steps
+}
+
+// howToSet introduces the proposed flags. init copies them only into a settings file that it creates.
+func (r *Report) howToSet(setting string) string {
+	if r.hasSettingsFile {
+		return "Add it to the setting " + setting + " in your settings file. With its flag, init only tries it out:"
+	}
+	return "Give init its flag, or add it to the setting " + setting + ":"
+}
+
 func (r *Report) unrelatedSteps() []step {
 	if len(r.Proposals) == 0 {
 		return nil
@@ -131,7 +153,7 @@ func (r *Report) unrelatedSteps() []step {
 		text = "If a part cannot be downloaded, and you know that it creates no machines, exempt it from the gate."
 	}
 	return []step{{
-		text: text + " Give init its flag, or add it to the setting unrelated:",
+		text: text + " " + r.howToSet("unrelated"),
 		flags: lists.Map(r.Proposals, func(p Proposal) proposedFlag {
 			p.NeedsDownload = p.NeedsDownload && !allNeedDownloads // The text says it for all.
 			return proposedFlag{shell.Command("--unrelated %s", p.Glob) + p.trailingComment(), p.Blocked}
@@ -149,7 +171,7 @@ func (r *Report) ignoreSteps() []step {
 	}
 	return []step{{
 		text: "No Flux or Argo CD object installs these charts or templates, and their files name no machine kind. " +
-			"If nothing else installs one, leave it out. Give init its flag, or add it to the setting ignorePaths:",
+			"If nothing else installs one, leave it out. " + r.howToSet("ignorePaths"),
 		flags: lists.Map(r.IgnorePaths, func(p IgnoreProposal) proposedFlag {
 			return proposedFlag{shell.Command("--ignore %s", p.Glob) + p.trailingComment(), p.Blocked}
 		}),

@@ -234,14 +234,6 @@ func (p *printer) printHistory(commits []Commit) {
 		}
 		p.printOmitted("  ", len(same)-shown)
 	}
-	withNewHosts := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
-	if len(withNewHosts) > 0 {
-		hosts := lists.FlatMap(withNewHosts, func(c Commit) []string { return c.NewHosts })
-		slices.Sort(hosts)
-		p.line("")
-		p.line(plural.Count(len(withNewHosts), "commit") + " began to download from a new host (" + lists.JoinAtMost(slices.Compact(hosts), maxUnits) +
-			"). CI downloads from a new host only if the setting fetchAllow on the base branch already lists that host.")
-	}
 }
 
 func (p *printer) printCommit(c Commit) {
