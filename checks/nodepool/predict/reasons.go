@@ -165,7 +165,7 @@ var (
 	)
 	refusalAccepted = wording.Phrase{
 		Key:  "the refusal of %s %s is accepted",
-		Text: "the refusal of %s %s is suppressed, and it is unknown what a cluster that takes the change does",
+		Text: "it is unknown what a cluster does if it takes the change of %s %s instead of refusing it",
 	}
 	poolRemoved = wording.New(
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",

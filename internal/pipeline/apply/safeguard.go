@@ -14,10 +14,14 @@ import (
 func KeepAdvice(exposed ...*Outcome) string {
 	var steps []string
 	var annotated []*Outcome
+	var editedSets []string
 	for _, same := range lists.GroupBy(lists.Map(exposed, objectToProtect), safeguardOf) {
 		switch s := safeguardOf(same[0]); {
 		case s.edit != "":
 			steps = append(steps, s.edit)
+			if s.editedSet != "" {
+				editedSets = append(editedSets, s.editedSet)
+			}
 		case s.annotation != "":
 			names := lists.SortedUnique(lists.Map(same, func(o *Outcome) string { return o.Kind + " " + o.Name }))
 			steps = append(steps, "protect "+strings.Join(names, ", ")+" from pruning with the annotation `"+s.annotation+"`")
@@ -28,10 +32,15 @@ func KeepAdvice(exposed ...*Outcome) string {
 		return "to keep the machines, revert the change"
 	}
 	advice := "first " + strings.Join(steps, ", and ") + "; make this change once that has synced"
-	// A forgotten annotation would also keep a pool that is removed later. An object that leaves git needs it for good.
+	// A forgotten protection would also keep a pool that is removed later. An object that leaves git needs its
+	// annotation for good.
 	leavesGit := func(o *Outcome) bool { return len(o.RenderedInHead) == 0 }
-	if len(annotated) > 0 && !slices.ContainsFunc(annotated, leavesGit) {
-		advice += "; when the change has synced too, remove the protection"
+	const lastStep = "; when the change has synced too, remove the protection"
+	switch {
+	case len(annotated) > 0 && !slices.ContainsFunc(annotated, leavesGit):
+		advice += lastStep
+	case len(editedSets) > 0:
+		advice += lastStep + " from " + strings.Join(editedSets, ", ")
 	}
 	return "to keep the machines, use two commits (" + advice + ")"
 }
@@ -45,13 +54,15 @@ func objectToProtect(o *Outcome) *Outcome {
 	return o
 }
 
-// safeguard is what must reach the cluster ahead of a change, so that the change does not delete an object. At most
-// one field is set, and none if no setting is known to help.
+// safeguard is what must reach the cluster ahead of a change, so that the change does not delete an object. It has
+// an annotation or an edit, or neither if no setting is known to help.
 type safeguard struct {
 	// annotation protects the object that has it, as in "helm.sh/resource-policy: keep".
 	annotation string
 	// edit is an instruction that protects all objects of a unit.
 	edit string
+	// editedSet names the ApplicationSet that the edit is for, if any. The edit protects all of its Applications.
+	editedSet string
 }
 
 // safeguardOf depends on what deletes the object. Switching pruning off does not keep the objects of a removed
@@ -80,7 +91,7 @@ func safeguardOf(o *Outcome) safeguard {
 	case !isDeletedByFinalizer(o, u):
 		return safeguard{annotation: wellknown.ArgoSyncOptionsAnnotation + ": Prune=false"}
 	case definedBy(u.ParentUnit, manifest.ApplicationSet) && hasResourcesFinalizer(u):
-		return safeguard{edit: preserveResourcesEdit(u.ParentUnit)}
+		return safeguard{edit: preserveResourcesEdit(u.ParentUnit), editedSet: u.ParentUnit.String()}
 	}
 	// A removed Application can still sync, and prune, before it is deleted.
 	return safeguard{annotation: wellknown.ArgoSyncOptionsAnnotation + ": Prune=false,Delete=false"}

@@ -96,6 +96,20 @@ func poolsDelivery(name, more string) string {
 		"spec:\n  path: ./pools\n  prune: true\n  sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}\n" + more
 }
 
+func TestAPositionInATemplateIsInTheDocumentOfItsObject(t *testing.T) {
+	const bootstrap = "apiVersion: bootstrap.cluster.x-k8s.io/v1beta2\nkind: KubeadmConfigTemplate\nmetadata: {name: web, namespace: prod}\nspec: {}\n---\n"
+	chart := func(template string) map[string]string {
+		return map[string]string{"chart/Chart.yaml": "{apiVersion: v2, name: pools, version: 1.0.0}\n", "chart/templates/pool.yaml": template}
+	}
+	template := bootstrap + editedPool
+	dir := commitAndEdit(t, chart(template), chart(strings.Replace(template, "/v1beta2", "/v1beta9", 2)))
+
+	a, err := pool.run(request{dir, []string{"check", "-f", ".", "--base-ref", "HEAD", "--no-rollout"}, nil})
+	require.NoError(t, err)
+	assert.Contains(t, string(a.Stdout), "pool.yaml:1:1\n  KubeadmConfigTemplate prod/web")
+	assert.Contains(t, string(a.Stdout), "pool.yaml:6:1\n  MachineDeployment prod/web")
+}
+
 // TestReportPointsAtTheEdit replaces texts in all files of a small repository.
 func TestReportPointsAtTheEdit(t *testing.T) {
 	const resources = "resources:\n- web.yaml\n- pears.yaml\n"

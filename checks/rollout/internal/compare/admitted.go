@@ -21,7 +21,7 @@ func (m *assessment) isAdmitted(o *model.Object) bool {
 func acceptedRefusalNote(o *model.Object) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID:      "unaccounted",
-		Because: "the refusal of " + o.Kind + " " + o.Name + " is suppressed, and it is unknown what a cluster that takes the change does",
+		Because: "it is unknown what a cluster does if it takes the change of " + o.Kind + " " + o.Name + " instead of refusing it",
 		How:     model.ReviewAdvice,
 	}
 }

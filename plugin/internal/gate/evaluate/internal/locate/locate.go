@@ -96,6 +96,7 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.P
 			}
 		}
 	}
+	best = l.inOwnDocument(best, r, cause, clues)
 	best.Template = cause.Template
 	return best
 }

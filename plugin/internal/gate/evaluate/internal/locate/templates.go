@@ -85,6 +85,7 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 		}
 	}
 
+	best = l.inOwnDocument(best, r, cause, clues)
 	best.Template = cause.Template
 	if best.Template == "" && inPinnedRevision(release, cause) {
 		best.Template = cause.File
