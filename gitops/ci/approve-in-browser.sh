@@ -30,6 +30,7 @@ jq -e '
   and (.approve | length) == 1
   and all(.rollouts[]?, .nodePools[]?; .scaledDown == null and (.rolls == "no" or (.rolls == "yes" and .how == "Replace")))
 ' "$json" >/dev/null || offer_nothing "the change needs more than the approval of a plain rollout"
+if grep -qxF '<!-- rollout-pin: incomplete -->' "$markdown"; then offer_nothing "the comment does not show every cause and pool"; fi
 
 command=$(jq -r '.approve[0]' "$json")
 [[ $command != *'$'* ]] || offer_nothing "the approve command has a placeholder"
@@ -40,7 +41,8 @@ while IFS= read -r -d '' word; do approve+=("$word"); done < <(xargs printf '%s\
 [ "${approve[1]:-}" = approve ] || offer_nothing "the report has no approve command"
 approve+=(--reason "Pull request $PULL_REQUEST")
 
-"${approve[@]}" --dry-run >"$work/plan" 2>/dev/null || offer_nothing "approve failed"
+"${approve[@]}" --dry-run >"$work/plan" 2>"$work/warnings" || offer_nothing "approve failed"
+if grep -q '^warning: the Argo CD preflight' "$work/warnings"; then offer_nothing "the Argo CD preflight may not see the approval"; fi
 files=()
 while IFS= read -r file; do files+=("$file"); done < <(sed -n '/^Would change these files:$/,/^[^ ]/s/^  //p' "$work/plan")
 ((${#files[@]} >= 1 && ${#files[@]} <= 3)) || offer_nothing "approve would change ${#files[@]} files"
@@ -103,9 +105,19 @@ for file in "${files[@]}"; do
     exit 0
   fi
 done
+
+timing="The rollout starts when you merge. For a maintenance window or your own reason, use the command."
+if grep -q '^Would keep these maintenance windows' "$work/plan"; then
+  timing="**The rollout waits for the maintenance window of an earlier approval,** which these files keep, if a preflight checks the sync. To start earlier, use the command with \`--not-before\`."
+elif jq -e 'any(.findings[]; .rule == "rollout/waits-for-window")' "$json" >/dev/null; then
+  timing="**The rollout waits for the maintenance window of an earlier change,** if a preflight checks the sync. For your own reason, use the command."
+fi
+if grep -q '^Would drop these maintenance windows' "$work/plan"; then
+  timing+=" **These files drop the maintenance window of an earlier approval.**"
+fi
 {
   printf '\n<details><summary><b>Or approve in the browser</b></summary>\n\n'
-  echo "Copy each file, open its editor, replace all the text, and commit to this branch. The rollout starts when you merge. For a maintenance window or your own reason, use the command."
+  echo "Copy each file, open its editor, replace all the text, and commit to this branch. $timing"
   for file in "${files[@]}"; do show "$file"; done
   printf '\n</details>\n'
 } >"$work/offer"

@@ -34,6 +34,8 @@ const (
 	RemedyFollowNotes
 	// RemedyRevert is to undo a change that certainly replaces or deletes machines.
 	RemedyRevert
+	// RemedyAssumption says what an error assumes. The offer to accept the error and its command follow.
+	RemedyAssumption
 )
 
 // Advice that rules, renderers and reports share.
@@ -69,7 +71,7 @@ func (k RemedyKind) conjunction() string {
 	switch k {
 	case RemedyStep:
 		return "; then "
-	case RemedyCaveat, RemedyConsequence:
+	case RemedyCaveat, RemedyConsequence, RemedyAssumption:
 		return "; "
 	case RemedyCommand:
 		return ": "

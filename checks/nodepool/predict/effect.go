@@ -48,7 +48,7 @@ func (e effect) key() string { return e.prefix.Key() + e.edits.key + e.reason.Ke
 
 // shown returns the effect as reports show it.
 func (e effect) shown() wording.Effect {
-	return wording.Effect{Prefix: e.prefix.String(), Edits: e.edits.shown, ListsEdits: e.edits.showsValues, Text: e.reason.String()}
+	return wording.Effect{Prefix: e.prefix.String(), Edits: e.edits.shown, ListsEdits: e.edits.showsValues, Text: e.reason.String(), MayRoll: e.rolls != nodepool.No}
 }
 
 // withAnswer returns the effect with another answer, and with the reason for that at the end of its sentence.

@@ -193,6 +193,15 @@ func TestIntegrationNothingIsOfferedInTheBrowser(t *testing.T) {
 			onBranch: "perl -pi -e 's/failureDomain: c/failureDomain: b/' clusters/*.yaml", wantInLog: "would change 4 files",
 		},
 		{
+			name:     "the comment cannot name every pool",
+			onMain:   splitPool + `; for i in $(seq 400); do echo ---; sed "s/shop-md-2$/shop-with-a-long-name-$i/" clusters/other.yaml; done >clusters/many.yaml`,
+			onBranch: "perl -pi -e 's/v1.32.1/v1.32.0/' clusters/many.yaml", wantInLog: "does not show every cause and pool",
+		},
+		{
+			name: "the Argo CD preflight looks elsewhere", onBranch: moveZone, wantInLog: "may not see the approval",
+			onMain: "for app in north south; do kubectl rollout-pin preflight init argocd --application $app --image rp:1 --offline --write; done",
+		},
+		{
 			name:   "a kustomization must list the file",
 			onMain: "echo 'resources: [shop.yaml]' >clusters/kustomization.yaml; echo 'approvalsDir: clusters' >.rollout-pin.yaml", onBranch: moveZone,
 			wantInLog: "more than write approvals",
@@ -232,6 +241,19 @@ func TestIntegrationNothingIsOfferedInTheBrowser(t *testing.T) {
 			assert.NotContains(t, p.comment.Body, "in the browser")
 		})
 	}
+}
+
+func TestIntegrationPastedApprovalKeepsAWaitingWindow(t *testing.T) {
+	p := newPullRequest(t, `perl -pi -e 's/failureDomain: c/failureDomain: a/' clusters/shop.yaml
+		kubectl rollout-pin approve --base-ref HEAD --reason earlier --not-before 2040-03-02T22:00:00Z --until 4h`,
+		"perl -pi -e 's/failureDomain: a/failureDomain: b/' clusters/shop.yaml")
+
+	files := p.offer()
+	assert.Contains(t, files[0].content, "notBefore: 2040-03-02T22:00:00Z")
+	assert.Contains(t, p.comment.Body, "The rollout waits for the maintenance window of an earlier approval")
+	assert.NotContains(t, p.comment.Body, "starts when you merge")
+	p.paste(files, "\n")
+	assert.Contains(t, p.comment.Body, "approved from 2040-03-02T22:00:00Z")
 }
 
 func TestIntegrationOutdatedBranchGetsNoFile(t *testing.T) {

@@ -48,6 +48,8 @@ type Effect struct {
 	Text       string
 	// IsCause is true for the effect that decides that the nodes roll, or may roll.
 	IsCause bool
+	// MayRoll is true for each effect that by itself rolls the nodes, or may roll them.
+	MayRoll bool
 }
 
 // String writes the sentence.

@@ -90,7 +90,7 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 		report := readText(string(body), string(a.Stderr))
 		report.command, report.exitCode = r.Args[0], a.Code
 		if report.command == "check" {
-			report.gateFixes = readGateFixes(t, file+".json")
+			report.gateFixes, report.reasons = readGateFixes(t, file+".json"), readReasons(t, file+".json")
 		}
 		return report
 	})
@@ -132,6 +132,7 @@ var invariants = []struct {
 			{body: "error  a/b\n  it is wrong\n\nerror  a/c\n  fix: mend it\n"},
 			{body: "Findings\n  error  a/b  it is wrong\n  error  a/c  so is this\n    fix: mend it\n"},
 			{body: "| **error** | a/b | here | it is wrong |\n| warning | a/c | here | **Fix:** mend it |\n"},
+			{body: "- **error:** it is wrong\n- **error:** so is this<br>**Fix:** mend it\n"},
 			{body: "error  rollout/too-many\n  it rolls too many\n"},
 			{body: "  needs an approval [error rollout/not-allowed]\n"},
 			{body: "  needs an approval [error rollout/not-allowed]\n\nNext\n  Help: blocked.md\n"},
@@ -164,6 +165,19 @@ var invariants = []struct {
 			{gateFixes: []string{"use two commits, or record an approval"}, body: "\nNext\n  Run this:\n    kubectl rollout-pin approve\n  Use two commits.\n"},
 			{gateFixes: []string{"split the change"}, body: "  fix: split the change\n"},
 		},
+	},
+	{
+		name:       "a comment that offers an approval shows every reason of the pools",
+		findBreach: findUnseenReason,
+		examples: []printedReport{
+			{reasons: []reason{{"image", "4.19.7"}, {"instanceType", "t3.micro"}}, body: "### rollout-pin check\n- cause: `image` 4.19.7\nkubectl rollout-pin approve -f ."},
+			{reasons: []reason{{"version", "v2"}}, body: "### rollout-pin check\n- cause: version v1\n- cause: image v2\nkubectl rollout-pin approve -f ."},
+		},
+	},
+	{
+		name:       "the comment of check has no table with more than two columns",
+		findBreach: findPattern(`(?s)\A### rollout-pin check.*\n\|---\|---\|---`),
+		examples:   []printedReport{{body: "### rollout-pin check\n\n| a | b | c |\n|---|---|---|\n"}},
 	},
 	{
 		name:       "no fix of check points to its message",
@@ -237,7 +251,8 @@ func findPattern(pattern string) func(printedReport) string {
 var (
 	countedSeverity = regexp.MustCompile(`\b[1-9][\d,]* (error|warning|info)`)
 	// A severity is shown if a rule follows it: in a finding's heading, in a row of a table, or in brackets.
-	shownSeverity = regexp.MustCompile(`\b(error|warning|info)s?(  +[\w-]+| [(\[]?[\w-]+/|(\*\*)? \| )`)
+	// In a list, it is the label of the item.
+	shownSeverity = regexp.MustCompile(`\b(error|warning|info)s?(  +[\w-]+| [(\[]?[\w-]+/|(\*\*)? \| |:\*\* )`)
 )
 
 func findHiddenSeverity(r printedReport) string {
@@ -286,8 +301,8 @@ func findWrongOutcome(r printedReport) string {
 }
 
 var (
-	// errorBlock matches a block of text, an entry on the page of a pool, or the rows of a table.
-	errorBlock    = regexp.MustCompile(`(?m)^error  .*\n(  .*\n)*|^  error  .*\n(    .*\n)*|^\| \*\*error\*\* .*\n(\|  \|.*\n)*`)
+	// errorBlock matches a block of text, an entry on the page of a pool, the rows of a table, or an item of a list.
+	errorBlock    = regexp.MustCompile(`(?m)^error  .*\n(  .*\n)*|^  error  .*\n(    .*\n)*|^\| \*\*error\*\* .*\n(\|  \|.*\n)*|^- \*\*error:\*\* .*\n`)
 	fixOrReason   = regexp.MustCompile(`\n +(fix|suppressed): \S|\*\*(Fix|Suppressed)`)
 	errorTag      = regexp.MustCompile(`\[error \S+`)
 	adviceHeading = regexp.MustCompile(`(?m)^(#### )?(Next|What to do)$|\| Cause \| Next \|$`)

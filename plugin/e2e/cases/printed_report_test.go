@@ -15,6 +15,8 @@ type printedReport struct {
 	exitCode int
 	// gateFixes has the advice of each finding by which the gate blocks the change, as JSON gives it.
 	gateFixes []string
+	// reasons are those that JSON gives for the pools which need an approval.
+	reasons []reason
 }
 
 var summaryCounts = regexp.MustCompile(`[\d,]+ errors?( of \d+ kinds?)?, [\d,]+ warnings?( of \d+ kinds?)?, [\d,]+ infos?`)

@@ -60,7 +60,7 @@ func TestOneCauseFitsOneScreen(t *testing.T) {
 	for _, edit := range [][]string{{"/node:", "/node2:"}, {"v1.31.", "v1.32."}, {"v1.31.", "v1.30."}, {"build-", "next-"}, {"name: b", "name: renamed"}} {
 		for _, n := range []int{1, 2, 3, 5, 30} {
 			out := refusedReport(t, differingFleet(t, n, edit...), differingFleet(t, n))
-			assert.LessOrEqual(t, strings.Count(out, "\n"), 50, out)
+			assert.LessOrEqual(t, strings.Count(out, "\n"), 56, out) // Clusters with their own versions fill the ten lines for causes.
 			assert.NotContains(t, out, "PART of")
 		}
 	}

@@ -151,7 +151,8 @@ func (a *acceptor) offerApproval(e predictedErrors, command string) {
 			continue
 		}
 		a.advise(f,
-			model.Remedy{Kind: model.RemedyCaveat, Text: "this error assumes that " + a.assumption(f) + "; if you know that it is mistaken, accept it"},
+			model.Remedy{Kind: model.RemedyAssumption, Text: "this error assumes that " + a.assumption(f)},
+			model.Remedy{Kind: model.RemedyCaveat, Text: "if you know that it is mistaken, accept it"},
 			model.Remedy{Kind: model.RemedyCommand, Text: "`" + command + "`"},
 		)
 	}

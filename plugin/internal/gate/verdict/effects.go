@@ -56,6 +56,7 @@ func (p Pool) recordReason(correction Revision) {
 		Text:    correction.Reason.String(),
 		Edits:   lists.Map(correction.Edits, toEdit),
 		IsCause: overrides || p.Rolls == rollout.No,
+		MayRoll: true,
 	}
 	effects := slices.Clone(nodePool.Effects)
 	if added.IsCause {

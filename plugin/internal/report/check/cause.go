@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,14 @@ func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
 		return via, ""
 	}
 	return c.Describe(), via
+}
+
+// reasonWithoutEdit says why a pool rolls although none of its fields is edited, or returns "".
+func reasonWithoutEdit(r rollout.Rollout) string {
+	if r.Rolls != rollout.Yes || len(r.Because) > 0 {
+		return ""
+	}
+	return cmp.Or(r.Why, "the change lets the controller apply an earlier edit")
 }
 
 // isRemoval reports whether a cause is the deletion of a whole object. Via, which usually names the

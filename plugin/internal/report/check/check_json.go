@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"encoding/json"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
@@ -59,11 +58,7 @@ type rolloutJSON struct {
 }
 
 func newRolloutJSON(r rollout.Rollout) rolloutJSON {
-	out := rolloutJSON{Rollout: r, UnderWay: r.UnderWay}
-	if r.Rolls == rollout.Yes && len(r.Because) == 0 {
-		out.Reason = cmp.Or(r.Why, "the change lets the controller apply an earlier edit")
-	}
-	return out
+	return rolloutJSON{Rollout: r, UnderWay: r.UnderWay, Reason: reasonWithoutEdit(r)}
 }
 
 // clusterJSON is a Cluster with its upgrade plan. topology.Outcome describes the fields.

@@ -35,6 +35,7 @@ func Parts(d *Check) []*Check {
 // consequences is what happens to machines only if the user accepts the errors. It is usually empty.
 type consequences struct {
 	impact      Impact
+	effects     nodePoolEffects
 	scaledDown  []rollout.Rollout
 	unevaluated []evaluate.Change
 	// areAdditional is true if some pools roll or are deleted despite the errors.
@@ -46,7 +47,7 @@ func (d *Check) consequences() consequences {
 		return consequences{}
 	}
 	pools := d.ifAccepted.pools()
-	c := consequences{impact: impactOf(pools), unevaluated: d.ifAccepted.Changes}
+	c := consequences{impact: impactOf(pools), effects: nodePoolEffectsOf(pools), unevaluated: d.ifAccepted.Changes}
 	c.areAdditional = slices.ContainsFunc(d.pools(), func(p verdict.Pool) bool { return p.Replaces() })
 	for _, p := range pools {
 		if hasGatedScaleDown(*p.Rollout) || p.ScaledDown > 0 {
@@ -89,6 +90,11 @@ func (c consequences) clause(describePools func([]rollout.Rollout) string) strin
 	return ifAcceptedText + ", the change " + display.Clean(strings.Join(effects, ", and "))
 }
 
+// IfAccepted says in a sentence what follows if the user accepts the errors. It returns "" if nothing does.
+func (v *Verdict) IfAccepted() string {
+	return display.Sentence(v.ifAccepted.clause(MachinesAndPoolsText))
+}
+
 // Sections lists the affected pools by outcome and cause. A refused pool that SectionsIfAccepted
 // lists is not listed here too, unless there is a cause to give for its refusal.
 func (v *Verdict) Sections(limit int) []Section {
@@ -104,9 +110,10 @@ func (v *Verdict) Sections(limit int) []Section {
 	impact[rollout.Refused] = lists.Filter(impact[rollout.Refused], func(r rollout.Rollout) bool {
 		return r.Why != "" || len(r.Because) > 0 || !listedIfAccepted[nameOf(r)]
 	})
-	sections := largestSections(impact.sections(), limit)
+	sections := largestSections(impact.sections(v.nodePoolEffects), limit)
 	if len(v.gatedScaleDowns) > 0 {
 		sections = append(sections, Section{Pools: v.gatedScaleDowns, isScaleDown: true})
+		slices.SortStableFunc(sections, compareHarm)
 	}
 	for i := range sections {
 		sections[i].pending = v.pending
@@ -117,7 +124,7 @@ func (v *Verdict) Sections(limit int) []Section {
 // SectionsIfAccepted is like Sections, for what follows if the user accepts the errors.
 func (v *Verdict) SectionsIfAccepted(limit int) (shown []Section, remarks []string) {
 	c := v.ifAccepted
-	sections := c.impact.sections()
+	sections := c.impact.sections(c.effects)
 	for i := range sections {
 		sections[i].heading += " " + ifAcceptedText
 	}
@@ -153,7 +160,7 @@ func (d *Check) setIfAccepted(r *evaluate.Result) {
 
 	d.Result.Findings = lists.Map(d.Result.Findings, func(f model.Finding) model.Finding {
 		if evaluate.OffersToAcceptRefusal(f) {
-			offer := len(f.Fix.Remedies) - 2 // The advice ends with the offer to accept the error, and its command.
+			offer := slices.IndexFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyAssumption })
 			f.Fix = withRemedies(f.Fix, slices.Insert(slices.Clone(f.Fix.Remedies), offer, consequence))
 		}
 		return f

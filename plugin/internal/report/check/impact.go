@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -41,38 +42,67 @@ func largestSections(all []Section, limit int) []Section {
 	})
 }
 
-// sections groups the pools by outcome and cause, the largest cause first.
-func (m Impact) sections() []Section {
+// sections groups the pools by outcome and cause. The worst harm comes first, and then the largest cause.
+func (m Impact) sections(effects nodePoolEffects) []Section {
 	var out []Section
 	for _, o := range Outcomes {
-		groups := lists.FlatMap(groupPools(m[o.Answer], OutcomeHeading), groupByCause)
+		groups := lists.FlatMap(groupPools(m[o.Answer], OutcomeHeading), func(same []rollout.Rollout) [][]rollout.Rollout {
+			return groupByCauses(same, effects)
+		})
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
-			out = append(out, Section{heading: OutcomeHeading(pools[0]), Pools: pools})
+			out = append(out, Section{heading: OutcomeHeading(pools[0]), Pools: pools, nodePoolEffects: effects})
 		}
 	}
+	slices.SortStableFunc(out, compareHarm)
 	return out
 }
 
-// groupByCause groups the pools that a reader would see as affected by the same edit. That is either one
-// line which several Clusters share, as in a ClusterClass, or the same field in each Cluster's own file.
-func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
+func compareHarm(a, b Section) int { return a.harmRank() - b.harmRank() }
+
+func (s Section) harmRank() int {
+	if s.isScaleDown {
+		return rankOfScaleDown
+	}
+	return rankWithoutScaleDown(s.Pools[0])
+}
+
+// groupByCauses groups the pools that a reader would see as affected by the same edits. A pool with a further
+// edit gets another group, so that the report shows which pool has it.
+func groupByCauses(list []rollout.Rollout, effects nodePoolEffects) [][]rollout.Rollout {
 	affectsSeveralClusters := sharedCausePositions(list)
 	return groupPools(list, func(r rollout.Rollout) string {
-		if len(r.Because) == 0 { // The reason is only a sentence, which may refer to a field.
-			return withoutListIndexes(r.Field)
-		}
-
-		firstCause := r.Because[0]
-		switch {
-		case isRemoval(r, firstCause): // All removals form one group, whatever was removed.
-			return firstCause.Path
-		case affectsSeveralClusters[firstCause.Position]:
-			return fmt.Sprint(firstCause.Position)
-		}
-		patchesAndTemplates := strings.Join(firstCause.Via, "\n")
-		return withoutListIndexes(firstCause.Path) + patchesAndTemplates
+		return firstCauseKey(r, affectsSeveralClusters) + "\n" + strings.Join(furtherEditedFields(r, effects), "\n")
 	})
+}
+
+// firstCauseKey is equal for one line which several Clusters share, as in a ClusterClass, and for the same field
+// in each Cluster's own file.
+func firstCauseKey(r rollout.Rollout, affectsSeveralClusters map[model.Position]bool) string {
+	if len(r.Because) == 0 { // The reason is only a sentence, which may refer to a field.
+		return withoutListIndexes(r.Field)
+	}
+
+	firstCause := r.Because[0]
+	switch {
+	case isRemoval(r, firstCause): // All removals form one group, whatever was removed.
+		return firstCause.Path
+	case affectsSeveralClusters[firstCause.Position]:
+		return fmt.Sprint(firstCause.Position)
+	}
+	patchesAndTemplates := strings.Join(firstCause.Via, "\n")
+	return withoutListIndexes(firstCause.Path) + patchesAndTemplates
+}
+
+// furtherEditedFields returns the fields of a pool's causes after the first.
+func furtherEditedFields(r rollout.Rollout, effects nodePoolEffects) []string {
+	fields := lists.Map(r.Because, func(c rollout.Cause) string { return c.Path })
+	if causes, _ := causesAmong(effects.of(r), r); len(causes) > 0 {
+		fields = lists.FlatMap(causes, func(e wording.Effect) []string {
+			return lists.Map(e.Edits, func(edit wording.Edit) string { return edit.Path })
+		})
+	}
+	return lists.SortedUnique(lists.Map(fields[min(1, len(fields)):], withoutListIndexes))
 }
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)

@@ -78,7 +78,7 @@ func (g *planGraph) addPoolsOutsidePlan(s ClusterSummary) {
 		if AnswerOf(cause.pools[0]) == Deleted {
 			verb = "delete "
 		}
-		g.addNode(verb+PoolList(cause.pools, false)+": "+cause.edit.text, nil, plainNode)
+		g.addNode(verb+PoolList(cause.pools, false)+": "+cause.edit.summary, nil, plainNode)
 	}
 	if unknown := s.PoolsWithAnswer(rollout.Unknown); len(unknown) > 0 {
 		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, dashedNode)

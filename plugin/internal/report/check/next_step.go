@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
@@ -47,34 +46,6 @@ func (d *Check) approvalSteps() []Step {
 		steps = append(steps, Step{Text: text, Command: command})
 	}
 	return steps
-}
-
-// approvalOffer names the worst that an approval accepts.
-func (d *Check) approvalOffer() string {
-	v, hasOwnStep := VerdictOf(d), d.hasOwnStep()
-	// If a pool certainly rolls, only a note says that it may be deleted too.
-	mayDelete := slices.ContainsFunc(d.NotEvaluated(), func(n model.NotEvaluated) bool { return n.ID == model.RemovalNoteID && hasOwnStep(n) })
-	revert, isUnknown := "", false
-	for _, f := range lists.Filter(d.Findings(), d.isResolvedByApproval) {
-		switch {
-		case hasRemedy(f, model.RemedyRevert), v.unprunedObjects.has(f.Object):
-			revert = "If you do not intend this, revert the change. "
-		case hasRemedy(f, model.RemedyKeepPool):
-			mayDelete = true
-		default:
-			isUnknown = true
-		}
-	}
-
-	switch {
-	case mayDelete:
-		return revert + "Only if you accept that the sync may delete the machines,"
-	case slices.ContainsFunc(v.Impact[Deleted], func(r rollout.Rollout) bool { return r.Allowed == "" }):
-		return revert + "To approve it, including the deletion of machines,"
-	case isUnknown:
-		return revert + "If you have reviewed the change, and accept its unknown effect on machines,"
-	}
-	return revert + "To approve it,"
 }
 
 // editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the

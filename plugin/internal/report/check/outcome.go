@@ -63,6 +63,36 @@ func OutcomeRank(pools ...rollout.Rollout) int {
 	return first
 }
 
+// The harms that come before any rollout in a report.
+const (
+	rankOfDeletion = iota
+	rankOfPossibleDeletion
+	rankOfScaleDown
+)
+
+// HarmRank orders groups of pools by their worst harm, which has the lowest rank. Unlike OutcomeRank, it puts
+// a possible deletion and a gated scale-down before a rollout.
+func HarmRank(pools ...rollout.Rollout) int {
+	worst := rankOfScaleDown + len(Outcomes)
+	for i := range pools {
+		worst = min(worst, rankWithoutScaleDown(pools[i]))
+		if hasGatedScaleDown(pools[i]) {
+			worst = min(worst, rankOfScaleDown)
+		}
+	}
+	return worst
+}
+
+func rankWithoutScaleDown(r rollout.Rollout) int {
+	switch {
+	case AnswerOf(r) == Deleted:
+		return rankOfDeletion
+	case mayBeDeleted(r) && !isUnpruned(r):
+		return rankOfPossibleDeletion
+	}
+	return rankOfScaleDown + OutcomeRank(r)
+}
+
 func noneAffected(pools ...rollout.Rollout) bool { return OutcomeRank(pools...) == len(Outcomes) }
 
 func filterByAnswer(list []rollout.Rollout, answer rollout.Answer) []rollout.Rollout {

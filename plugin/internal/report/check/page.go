@@ -63,7 +63,8 @@ func (d *Check) fitsScreen(style display.Style, l layout) bool {
 }
 
 func (d *Check) countCauses() int {
-	return len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses))
+	v := VerdictOf(d)
+	return len(lists.FlatMap(v.Impact.sections(v.nodePoolEffects), Section.sharedCauses))
 }
 
 // layoutText returns the whole report in the given layout.
@@ -114,7 +115,7 @@ func writeParagraph(p *display.Page, lines ...string) {
 
 // ownerParagraph is the paragraph about one Cluster or NodePool.
 type ownerParagraph struct {
-	// rank is the OutcomeRank of its pools.
+	// rank is the HarmRank of its pools.
 	rank         int
 	isUnaffected bool
 	// isNamespace is true for the paragraph about the pools whose Cluster is unknown.
@@ -128,7 +129,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 	var paragraphs []ownerParagraph
 	for _, s := range ClusterSummaries(d) {
 		paragraphs = append(paragraphs, ownerParagraph{
-			rank:         OutcomeRank(s.Rollouts...),
+			rank:         HarmRank(s.Rollouts...),
 			isUnaffected: s.isUnaffected(),
 			isNamespace:  s.name == "",
 			write:        func(p *display.Page) { writeClusterSummary(p, v.pending, s) },
@@ -137,7 +138,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 	for _, pool := range NodePools(d) {
 		prediction := pool.NodePool()
 		paragraphs = append(paragraphs, ownerParagraph{
-			rank:         OutcomeRank(*pool.Rollout),
+			rank:         HarmRank(*pool.Rollout),
 			isUnaffected: !hasNews(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
 			write:        func(p *display.Page) { writeNodePool(p, v, pool) },
 		})

@@ -45,6 +45,18 @@ func TestOnlyASeriesOfNotesIsCut(t *testing.T) {
 	assert.Equal(t, d.Notes, check.OmissionTexts(d, display.Style{}))
 }
 
+func TestAPossibleDeletionComesBeforeARollout(t *testing.T) {
+	d := reporttest.Blocked()
+	moved := reporttest.Pool("moved", rollout.Unknown)
+	moved.Cluster, moved.How, moved.Why = "zoo", rollout.Deleted, "it moves to another Kustomization"
+	d.Rollouts = append(d.Rollouts, moved)
+	d.Seal()
+
+	assert.Regexp(t, "deletes .*; may delete .*; rolls ", d.Verdict())
+	assert.Equal(t, "May be deleted: 3 machines in 1 pool", check.VerdictOf(d).Sections(0)[1].Title())
+	assert.Regexp(t, "(?s)Cluster prod/zoo.*NodePool clusters/workers.*may delete the machines, and also accept the deletion of machines and the rollout, run", d.Text(display.Style{}))
+}
+
 func TestNodePoolsAreGroupedByTheEditedField(t *testing.T) {
 	d := reporttest.Blocked()
 	workers := d.NodePools[0]

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -23,6 +22,8 @@ type Section struct {
 	heading string
 	Pools   []rollout.Rollout
 	pending pendingApprovals
+	// nodePoolEffects has all reasons of the NodePools among Pools, which have only the deciding one.
+	nodePoolEffects nodePoolEffects
 	// omittedCauses is set if the section stands for that many sections, for which the report has no room.
 	omittedCauses int
 	// isScaleDown is true for the section about the pools whose lower size needs an approval.
@@ -43,87 +44,64 @@ func (s Section) Title() string {
 	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }
 
-// Fact is a line of a section. The state of an approval has no label, and may have a tag.
-type Fact struct {
-	Label, Text string
-	Tag         Tag
-	// Edits and Position are what Text quotes, for a format that shows fields, values and files as code.
-	Edits    []wording.Edit
-	Position model.Position
-}
-
-// newFact returns a line that ends with a position, if that is known.
-func newFact(c document.Context, text string, at model.Position, causes ...rollout.Cause) Fact {
-	at.File = document.Relative(c, at.File)
-	edits := lists.Map(causes, func(cause rollout.Cause) wording.Edit {
-		return wording.Edit{Path: cmp.Or(cause.Field, cause.Path), From: cause.From, To: cause.To}
-	})
-	return Fact{Text: text + document.PlaceSuffix(at), Edits: edits, Position: at}
-}
-
-// String returns the line without its label.
-func (f Fact) String() string { return f.Text + f.Tag.Suffix() }
-
-// shownExamples is how many different values of a fact are shown.
-const shownExamples = 3
-
 // Facts returns the lines of a section: the edits, their effect on the machine templates, the pools, and
 // their approvals.
 func (s Section) Facts(c document.Context) []Fact {
 	limit := min(c.Style.Limit, shownExamples)
 	var facts []Fact
-	where := s.poolNamesText(c.Style.Limit)
-	switch {
-	case s.isScaleDown:
-		where = strings.Join(display.FirstFew(lists.Map(s.Pools, func(r rollout.Rollout) string {
-			return nameWithReduction(r) + relativePlaceSuffix(c, r.GatedScaleDown.Position)
-		}), c.Style.Limit), "; ")
-	case s.omittedCauses == 0:
+	if !s.isScaleDown && s.omittedCauses == 0 {
 		trace := s.traceCauses(c)
 		facts = slices.Concat(
-			firstFacts("cause", trace.edits, limit),
-			firstFacts("through", trace.carriers, limit),
-			firstFacts("template", effectExamples(trace.effects), limit),
+			firstFacts(trace.edits, causeLimit(c.Style)),
+			firstFacts(trace.carriers, limit),
+			firstFacts(trace.differences, causeLimit(c.Style)),
+			firstFacts(effectExamples(trace.effects), limit),
+			firstFacts(trace.remarks, causeLimit(c.Style)),
 		)
 		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
 			facts = append(facts, Fact{Label: "source", Text: places})
 		}
 	}
-	return slices.Concat(facts, []Fact{{Label: "where", Text: where}}, s.approvalFacts(limit))
+	where := s.whereText(c, c.Style.Limit)
+	return slices.Concat(facts, []Fact{{Label: "where", Text: where, statement: where}}, s.approvalFacts(limit))
 }
 
-func firstFacts(label string, facts []Fact, limit int) []Fact {
-	byText := map[string]Fact{}
-	for _, f := range facts {
-		byText[f.Text] = f
+// whereText names the pools. Limit 0 names all.
+func (s Section) whereText(c document.Context, limit int) string {
+	if !s.isScaleDown {
+		return s.poolNamesText(limit)
 	}
-	return lists.Map(display.FirstFew(lists.Distinct(lists.Map(facts, Fact.String)), limit), func(text string) Fact {
-		f := byText[text] // The line that counts the others has only its text.
-		f.Label, f.Text = label, text
-		return f
-	})
+	return strings.Join(display.FirstFew(lists.Map(s.Pools, func(r rollout.Rollout) string {
+		return nameWithReduction(r) + relativePlaceSuffix(c, r.GatedScaleDown.Position)
+	}), limit), "; ")
 }
 
-// causeTrace follows a change from the user's files to the machines. Its lists have duplicates.
+// causeTrace follows a change from the user's files to the machines.
 type causeTrace struct {
 	// edits are what the user changed, such as the value of a Cluster's variable.
 	edits []Fact
 	// carriers are the ClusterClass variables, patches and templates that pass the edits on.
 	carriers []Fact
-	// effects are what then differs in the machine templates.
+	// differences are those between two templates, if an edit points a pool from one to the other.
+	differences []Fact
+	// effects are what differs in the templates that a topology generates. They have duplicates.
 	effects []templateEffect
+	// remarks are the reasons of a NodePool that roll no node, such as a new timeout or a pause.
+	remarks []Fact
 }
 
 func (s Section) traceCauses(c document.Context) causeTrace {
 	var trace causeTrace
 	for _, r := range s.Pools {
-		hasEditedFields := len(r.Because) > 0
-		if isNodePool(r) && hasEditedFields { // Its summary already names the edits and their effect.
-			trace.edits = append(trace.edits, newFact(c, r.Summary(), r.Because[0].Position, r.Because...))
+		if effects := s.nodePoolEffects.of(r); len(effects) > 0 {
+			causes, remarks := nodePoolFacts(c, r, effects, s.pending.positionOf(r))
+			trace.edits, trace.remarks = append(trace.edits, causes...), append(trace.remarks, remarks...)
 			continue
 		}
-		if !hasEditedFields && r.Why != "" { // such as "HelmRelease prod/batch is removed"
+		if len(r.Because) == 0 && r.Why != "" { // such as "HelmRelease prod/batch is removed"
 			trace.edits = append(trace.edits, newFact(c, r.Why, s.pending.positionOf(r)))
+		} else if reason := reasonWithoutEdit(r); reason != "" { // The line "source" has its position.
+			trace.edits = append(trace.edits, newFact(c, reason, model.Position{}))
 		}
 
 		for _, edit := range r.Edits() {
@@ -132,19 +110,23 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 
 			carrierRepeatsText := isEditOfViaTemplate(edit)
 			if carrier != "" && (c.Style.Wide || !carrierRepeatsText) {
-				trace.carriers = append(trace.carriers, Fact{Text: carrier})
+				trace.carriers = append(trace.carriers, newFact(c, carrier, model.Position{}))
 			}
 		}
 
-		// If an edit points the pool to another template, its effect is how the two templates differ.
 		for _, difference := range templateDifferences(r) {
 			text, templateName := describeCause(r, difference)
 			fact := newFact(c, templateName+" "+text, difference.Position, difference)
-			trace.effects = append(trace.effects, templateEffect{field: difference.Path, fact: fact})
+			kind, _, _ := strings.Cut(templateName, " ")
+			fact.statement = kind + " " + text
+			trace.differences = append(trace.differences, fact)
 		}
 		trace.effects = append(trace.effects, templateEffects(r, r.Edits())...)
 	}
-	return trace
+	return causeTrace{
+		edits: mergeEqualFacts("cause", trace.edits), carriers: mergeEqualFacts("through", trace.carriers),
+		differences: mergeEqualFacts("template", trace.differences), effects: trace.effects, remarks: mergeEqualFacts("also", trace.remarks),
+	}
 }
 
 // templateEffect is a changed field of a machine template.
@@ -160,7 +142,7 @@ func templateEffects(r rollout.Rollout, shownEdits []rollout.Cause) []templateEf
 		isShown := slices.ContainsFunc(shownEdits, func(edit rollout.Cause) bool {
 			return (edit.Path == c.Path || edit.Field == c.Path) && edit.From == c.From && edit.To == c.To
 		})
-		fact := Fact{Text: c.String(), Edits: []wording.Edit{{Path: c.Path, From: c.From, To: c.To}}}
+		fact := Fact{Label: "template", Text: c.String(), statement: c.String(), Edits: []wording.Edit{{Path: c.Path, From: c.From, To: c.To}}}
 		return templateEffect{field: c.Kind + c.Path, fact: fact}, !isShown
 	})
 }
@@ -184,9 +166,6 @@ func (s Section) approvalFacts(limit int) []Fact {
 		return lists.Map(texts, func(text string) Fact { return Fact{Text: text, Tag: same[0].Tag} })
 	})
 }
-
-// OmitsNames reports whether Facts names only some of the pools.
-func (s Section) OmitsNames(limit int) bool { return s.poolNamesText(limit) != s.poolNamesText(0) }
 
 // poolNamesText names the pools by Cluster. If there are many, it names only the Clusters.
 func (s Section) poolNamesText(limit int) string {

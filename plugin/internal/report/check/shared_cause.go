@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
-// sharedCause is an edit with all pools that roll mainly because of it. The report prints it once, below
-// those pools:
+// sharedCause is an edit with all pools that roll because of it, and of the same further edits. The report prints
+// the edits below those pools:
 //
 //	rolls 3 machines: web
 //	  spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
@@ -24,7 +24,11 @@ type sharedCause struct {
 // mainEdit describes the first of the edits for which a pool rolls.
 type mainEdit struct {
 	text string
-	at   model.Position
+	// summary is the text with a count of the further edits, for a format that has room for one line.
+	summary string
+	// furtherEdits has a line for each of the other edits, and tells apart the pools that share only the first.
+	furtherEdits string
+	at           model.Position
 	// via names the ClusterClass variables, patches and templates that carry the edit to the machines.
 	via string
 	// viaRepeatsText is true if via names only the template whose field the text describes.
@@ -45,15 +49,22 @@ func sharedCausesOf(pools []rollout.Rollout) []sharedCause {
 func mainEditOf(r rollout.Rollout) mainEdit {
 	edits := r.Edits()
 	if len(edits) == 0 {
-		return mainEdit{text: r.Summary()}
+		return mainEdit{text: r.Summary(), summary: r.Summary()}
 	}
 
 	first := edits[0]
 	text, via := describeCause(r, first)
+	summary := text
 	if !isRemoval(r, first) {
-		text = r.Summary()
+		summary = r.Summary()
 	}
-	return mainEdit{text: text, at: first.Position, via: via, viaRepeatsText: isEditOfViaTemplate(first)}
+	if summary == r.Why { // It says more than the edit, as why a pool is deleted.
+		text = summary
+	}
+	return mainEdit{
+		text: text, summary: summary, furtherEdits: strings.Join(lists.Map(edits[1:], rollout.Cause.Describe), "\n"),
+		at: first.Position, via: via, viaRepeatsText: isEditOfViaTemplate(first),
+	}
 }
 
 // lines follows the cause from the edit to the machine templates. Only -o wide has every detail.
@@ -65,16 +76,12 @@ func (c sharedCause) lines(style display.Style) []string {
 	if c.edit.via != "" && (style.Wide || !c.edit.viaRepeatsText) {
 		lines = append(lines, "through "+display.Clean(c.edit.via))
 	}
-	if style.Wide {
-		lines = append(lines, lists.Map(c.editsAfterFirst(), display.Clean)...)
+	for _, f := range firstFacts(c.editsAfterFirst(), causeLimit(style)) {
+		lines = append(lines, display.Clean(f.Text))
 	}
 
 	examples := effectExamples(lists.FlatMap(c.pools, func(r rollout.Rollout) []templateEffect {
-		shown := r.Edits()
-		if !style.Wide {
-			shown = shown[:min(1, len(shown))]
-		}
-		return templateEffects(r, shown)
+		return templateEffects(r, r.Edits())
 	}))
 	effects := lists.Map(examples, Fact.String)
 	if !style.Wide {
@@ -86,28 +93,24 @@ func (c sharedCause) lines(style display.Style) []string {
 	return append(lines, lists.Map(c.templateDifferenceTexts(style), display.Clean)...)
 }
 
-// editsAfterFirst describes the further causes of the pools, for -o wide.
-func (c sharedCause) editsAfterFirst() []string {
-	var out []string
-	for _, pool := range c.pools {
-		for i, edit := range pool.Edits() {
-			if i > 0 {
-				out = append(out, edit.Describe()+document.PlaceSuffix(edit.Position))
-			}
-		}
-	}
-	return lists.Distinct(out)
+// editsAfterFirst describes the further causes of the pools.
+func (c sharedCause) editsAfterFirst() []Fact {
+	return mergeEqualFacts("", lists.FlatMap(c.pools, func(r rollout.Rollout) []Fact {
+		edits := r.Edits()
+		return lists.Map(edits[min(1, len(edits)):], func(edit rollout.Cause) Fact {
+			text, _ := describeCause(r, edit)
+			return newFact(document.Context{}, text, edit.Position)
+		})
+	}))
 }
-
-const maxTemplateDifferences = 3
 
 // templateDifferenceTexts is for an edit that points the pools to another machine template. The new name
 // says little, so it lists how the two templates differ.
 func (c sharedCause) templateDifferenceTexts(style display.Style) []string {
 	all := templateDifferences(c.pools[0])
 	shown := all
-	if !style.Wide {
-		shown = all[:min(len(all), maxTemplateDifferences)]
+	if limit := causeLimit(style); limit > 0 {
+		shown = all[:min(len(all), limit)]
 	}
 
 	out := lists.Map(shown, func(difference rollout.Cause) string {

@@ -27,10 +27,12 @@ type Verdict struct {
 	// outcome says whether the run passes, as in "needs an approval".
 	outcome string
 	pending pendingApprovals
-	run     runResult
-	refused admissionRefusals
-	unknown unknowns
-	risks   risks
+	// nodePoolEffects has all reasons of the NodePools in Impact.
+	nodePoolEffects nodePoolEffects
+	run             runResult
+	refused         admissionRefusals
+	unknown         unknowns
+	risks           risks
 	// unpruned are the removed pools that Argo CD is expected to leave running.
 	unpruned        []rollout.Rollout
 	unprunedObjects objectSet
@@ -120,6 +122,7 @@ func (d *Check) computeVerdict() *Verdict {
 		}
 	}
 	v.pending = d.pendingApprovals(pools)
+	v.nodePoolEffects = nodePoolEffectsOf(pools)
 	v.outcome = d.outcomeText(v)
 	return v
 }

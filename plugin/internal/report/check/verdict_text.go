@@ -131,7 +131,7 @@ func (v *Verdict) headlineTexts(words phrasing) []string {
 
 	switch v.headline() {
 	case headlineRolls:
-		return slices.Concat([]string{refusal}, v.rollsNowTexts(words.describePools), []string{mayDelete, later, v.unknownText(), v.unprunedText()})
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(words.describePools), []string{later, v.unknownText(), v.unprunedText()})
 	case headlineMayRoll:
 		if mayDelete != "" {
 			return []string{refusal, mayDelete, v.unknownText()}
@@ -169,6 +169,7 @@ func (v *Verdict) rollsNowTexts(describePools func([]rollout.Rollout) string) []
 	if list := v.Impact[Deleted]; len(list) > 0 {
 		texts = append(texts, "deletes "+describePools(list))
 	}
+	texts = append(texts, v.possibleDeletionText(describePools))
 	if len(v.gatedScaleDowns) > 0 {
 		texts = append(texts, scaleDownText(v.gatedScaleDowns))
 	}

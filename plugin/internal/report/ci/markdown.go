@@ -77,6 +77,8 @@ func (m *markdown) writeVerdict(verdict string) {
 	m.printf("**Verdict: %s**\n", escapeMarkdown(verdict))
 }
 
+const findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
+
 func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
 	if len(unsuppressed) == 0 {
 		return
@@ -86,24 +88,24 @@ func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
 		cells := lists.Map(document.Entries(b, m.Style), func(e document.Entry) findingCells {
 			return findingCells{where: m.entryLocationCell(e), what: m.messageCell(&e.Finding)}
 		})
-		m.WriteString(strings.Join(m.blockRows(b, cells, escapeMarkdown), ""))
+		m.WriteString(strings.Join(m.blockRows(b, cells), ""))
 	}
 }
 
 type findingCells struct{ where, what string }
 
 // blockRows returns the rows of a block. The first names the rule, and the last has the fix.
-func (m *markdown) blockRows(b document.Block, cells []findingCells, escape func(string) string) []string {
+func (m *markdown) blockRows(b document.Block, cells []findingCells) []string {
 	last := &cells[len(cells)-1]
 	if accepted := b[0].Suppressed; accepted != nil {
-		last.what += "<br>**Suppressed** " + escape(document.SuppressedText(accepted))
+		last.what += "<br>**Suppressed** " + escapeMarkdown(document.SuppressedText(accepted))
 	} else if fix := b.Fix(); fix != nil {
 		label := "Fix"
 		if len(cells) > 1 {
 			label = "Fix for each"
 		}
 		prose, command := model.CutCommand(fix)
-		last.what += "<br>**" + label + ":** " + escape(prose) + commandInCell(command)
+		last.what += "<br>**" + label + ":** " + escapeMarkdown(prose) + commandInCell(command)
 	}
 
 	rows := []string{tableRow(markdownSeverity(b[0].Severity), m.ruleLink(b[0].Rule), cells[0].where, cells[0].what)}

@@ -1,12 +1,16 @@
 package ci
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/reporttest"
 )
 
@@ -14,6 +18,66 @@ func TestPullRequestComment(t *testing.T) {
 	comment := reporttest.Render(t, Markdown, reporttest.Blocked(), reporttest.Context())
 	golden.Equal(t, "blocked.md", comment)
 	reporttest.StatesCausesOnce(t, string(comment))
+}
+
+// upgradedFleet has one pool in each of some Clusters. cause returns the edits of the ith.
+func upgradedFleet(clusters int, cause func(i int) []rollout.Cause) *check.Check {
+	d := reporttest.Blocked()
+	d.Rollouts, d.NodePools = nil, nil
+	for i := range clusters {
+		pool := reporttest.Pool(fmt.Sprintf("web-%04d", i), rollout.Yes)
+		pool.Cluster, pool.How, pool.Because = fmt.Sprintf("shop-%04d", i), rollout.Replace, cause(i)
+		d.Rollouts = append(d.Rollouts, pool)
+	}
+	d.Seal()
+	return d
+}
+
+func commentOn(t *testing.T, d *check.Check) string {
+	c := reporttest.Context()
+	c.Style.Limit = 5
+	return string(reporttest.Render(t, Markdown, d, c))
+}
+
+func TestEqualCausesLeaveRoomForAnother(t *testing.T) {
+	comment := commentOn(t, upgradedFleet(5, func(i int) []rollout.Cause {
+		causes := []rollout.Cause{{Path: "spec.version", From: "v1", To: "v2", Position: model.Position{File: fmt.Sprint("shop-", i), Line: 3}}}
+		if i == 4 {
+			causes = append(causes, rollout.Cause{Path: "spec.type", From: "large", To: "micro"})
+		}
+		return causes
+	}))
+
+	assert.Contains(t, comment, "- cause: `spec.version` `v1` → `v2` (`shop-0:3` and 3 other places)\n- where: ")
+	assert.Contains(t, comment, "- cause: `spec.type` `large` → `micro`\n- where: prod/shop-0004: web-0004 (3)\n")
+}
+
+func TestACommentShowsEveryCauseAndPoolOrSaysSo(t *testing.T) {
+	ownImage := func(i int) []rollout.Cause {
+		return []rollout.Cause{{Path: "spec.image", From: "old", To: fmt.Sprintf("image-%04d", i)}}
+	}
+
+	t.Run("the limits cut some", func(t *testing.T) {
+		comment := commentOn(t, upgradedFleet(30, ownImage))
+		for i := range 30 {
+			assert.Equal(t, 1, strings.Count(comment, fmt.Sprintf("image-%04d", i)), i)
+			assert.Contains(t, comment, fmt.Sprintf("web-%04d", i))
+		}
+		assert.NotContains(t, comment, incompleteNotice)
+	})
+	t.Run("one Cluster has many pools", func(t *testing.T) {
+		d := upgradedFleet(100, func(int) []rollout.Cause { return ownImage(0) })
+		for i := range d.Rollouts {
+			d.Rollouts[i].Cluster = "shop"
+		}
+		assert.Contains(t, commentOn(t, d), "web-0099")
+	})
+	t.Run("they do not fit", func(t *testing.T) {
+		comment := commentOn(t, upgradedFleet(2000, ownImage))
+		assert.Contains(t, comment, incompleteNotice)
+		assert.Contains(t, comment, "kubectl rollout-pin approve")
+		assert.Less(t, len(comment), 65536)
+	})
 }
 
 func TestALongStepKeepsWhatToDo(t *testing.T) {

@@ -41,7 +41,7 @@ func TestFieldsAndValuesAreShownAsCode(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			fact := check.Fact{Text: tt.edit.String() + document.PlaceSuffix(tt.edit.Position), Edits: []wording.Edit{tt.edit}, Position: tt.edit.Position}
+			fact := check.Fact{Text: tt.edit.String() + document.PlaceSuffix(tt.edit.Position), Edits: []wording.Edit{tt.edit}, Places: []model.Position{tt.edit.Position}}
 			assert.Equal(t, tt.want, factWithCode(fact))
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
@@ -15,11 +16,11 @@ import (
 //
 //	`spec.version` `v1.33.1` → `v1.33.2` (`values.yaml:1` via `templates/pools.yaml`)
 //
-// Secrets are recognized by their context, so the whole text is masked first. A part that masking or clipping has
+// Secrets are recognized by their context, so the whole text is masked first. A part that masking has
 // altered is no longer found in it, and stays plain text.
 func factWithCode(f check.Fact) string {
 	var out strings.Builder
-	rest := display.Clean(clip(f.Text))
+	rest := display.Clean(mask.Text(f.Text))
 	replace := func(plain, formatted string) bool {
 		before, after, found := strings.Cut(rest, plain)
 		// Next to other text, the backticks of two code spans could join.
@@ -41,9 +42,7 @@ func factWithCode(f check.Fact) string {
 			replace(match[1]+" -> "+match[2], codeSpan(match[1])+" → "+codeSpan(match[2]))
 		}
 	}
-	if f.Position.File != "" {
-		replace("("+document.Place(f.Position)+")", "("+placeWithCode(f.Position)+")")
-	}
+	replace(f.PlacesText(document.Place), f.PlacesText(placeWithCode))
 	return out.String() + escapeMarkdown(rest)
 }
 

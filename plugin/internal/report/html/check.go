@@ -102,7 +102,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	// The worst affected Clusters come first, so that they are among those that get a card.
 	clusters := check.ClusterSummaries(d)
 	slices.SortStableFunc(clusters, func(a, b check.ClusterSummary) int {
-		return check.OutcomeRank(a.Rollouts...) - check.OutcomeRank(b.Rollouts...)
+		return check.HarmRank(a.Rollouts...) - check.HarmRank(b.Rollouts...)
 	})
 	for i, s := range clusters[:min(len(clusters), maxCards)] {
 		p.Cards = append(p.Cards, newCheckCard(i+1, s))
