@@ -39,7 +39,7 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 	omitted := s.omissionsOfPatch(o, old)
 	found = slices.DeleteFunc(found, func(v Violation) bool {
 		isUnknown := HasUnknownValue(o, v.Field) || HasUnknownValue(old, v.Field)
-		return isUnknown || mayBeRepairedByWebhook(o, old, v.Field) || slices.Contains(omitted, v)
+		return isUnknown || s.mayBeRepairedByWebhook(o, old, v.Field) || slices.Contains(omitted, v)
 	})
 	slices.SortFunc(found, func(a, b Violation) int {
 		return cmp.Or(cmp.Compare(a.Field, b.Field), cmp.Compare(a.Message, b.Message))

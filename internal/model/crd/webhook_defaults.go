@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The API server calls Cluster API's mutating webhooks before it validates an object against its CRD. So a
@@ -44,10 +45,29 @@ func HasMutatingWebhook(gk model.GroupKind) bool {
 }
 
 // mayBeRepairedByWebhook reports whether a mutating webhook can make the field valid. old is nil for a creation.
-func mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
+func (s *Schema) mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
 	// A stored object has its defaults already, so the webhook does not encode an update.
-	isEncoded := old == nil && HasMutatingWebhook(o.GroupKind())
+	isEncoded := old == nil && HasMutatingWebhook(o.GroupKind()) && !(s.encodesOnlyIfDefaulted && isDefaultedControlPlane(o))
 	return isDefaultedByWebhook(o, path) || isEncoded && (isRepairedByEncoding(o, path) || isInReplacedMapping(o, path))
+}
+
+// predatesV1Beta2 reports whether a CRD is that of Cluster API v1.10 or earlier. The webhooks of those releases
+// encode every object.
+func predatesV1Beta2(crd *model.Object) bool {
+	names := lists.Map(crd.Find("spec", "versions").Items(), func(v model.Value) string { return v.Find("name").Text() })
+	return slices.Contains(names, "v1alpha4") && !slices.Contains(names, "v1beta2")
+}
+
+// isDefaultedControlPlane reports whether o is a KubeadmControlPlane of v1beta1 in which the webhook has no default
+// left to set. The CRD fills in an absent rolloutStrategy.
+func isDefaultedControlPlane(o *model.Object) bool {
+	if o.Kind != "KubeadmControlPlane" || o.Version() != "v1beta1" {
+		return false
+	}
+	spec := o.Find("spec")
+	strategy := spec.Find("rolloutStrategy")
+	hasStrategy := !strategy.Exists() || strategy.Find("type").Text() == "RollingUpdate" && strategy.Find("rollingUpdate", "maxSurge").Exists()
+	return hasStrategy && spec.Find("replicas").Exists() && strings.HasPrefix(spec.Find("version").Text(), "v")
 }
 
 // isDefaultedByWebhook reports whether a mutating webhook sets the field.
