@@ -78,7 +78,7 @@ func ignoresChartEdits(baseUnit *target.Unit, withOldDefinition *render.Unit) bo
 }
 
 // renderWithOldDefinition renders the files of the head with a definition of the base. It returns nil
-// if that does not build, or reads nothing of the head.
+// if that does not build or is not synced, or if the unit reads nothing of this repository.
 func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	hasFilesOfHead := len(c.head.Graphs) > 0
 	if headUnit := baseUnit.OtherSide; headUnit != nil && !hasFilesOfHead {
@@ -99,17 +99,20 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 // renderDefinition renders the files of s with the definition and sources that a unit has in the base.
 func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	isSameUnit := func(u *render.Unit) bool { return u.ID == baseUnit.ID }
+	// A folder that the change empties has no input files left. Whoever syncs by hand sees that all would be pruned.
+	mayBeEmptied := len(baseUnit.InputFiles) > 0 && !apply.SyncsOnlyOnRequest(baseUnit)
+	readsRepository := func(u *render.Unit) bool { return isSameUnit(u) && (mayBeEmptied || len(u.InputFiles) > 0) }
 	for _, g := range s.Graphs { // one for each repository
 		graph, err := g.Renderer.Graph(s.ctx, withOnlyDefinition(g.Input, baseUnit))
 		if err != nil {
 			return nil, err
 		}
 		side := &Side{Graphs: []*render.Graph{graph}}
-		if err := side.renderPending(func(u *render.Unit) bool { return isSameUnit(u) && len(u.InputFiles) > 0 }); err != nil {
+		if err := side.renderPending(readsRepository); err != nil {
 			return nil, err
 		}
 		for _, u := range side.Units() {
-			if isSameUnit(u) && wouldBuild(u) {
+			if isSameUnit(u) && wouldBuild(u) && !apply.SkipsOutput(u) {
 				return u, nil
 			}
 		}

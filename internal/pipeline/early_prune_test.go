@@ -35,18 +35,46 @@ func TestWhatAnOutdatedKustomizationDrops(t *testing.T) {
 		spec, after string
 		want        []string
 	}{
-		"a pool that moves with its path":    {"", unit("path: ./new") + moved, []string{"workers"}},
-		"a pool that leaves with the unit":   {"", fleet("") + moved, []string{"workers"}},
-		"nothing if the definition stays":    {"", unit("path: ./old") + moved, nil},
-		"nothing if the old files stay":      {"", unit("path: ./new") + moved + both, nil},
-		"nothing if a pool is only edited":   {"", unit("path: ./new") + moved + file("old/workers.yaml", pool("workers", "replicas: 2")), nil},
-		"nothing if the old path is gone":    {"", unit("path: ./new") + file("new/workers.yaml", workers), nil},
-		"nothing if the old path is broken":  {"", unit("path: ./new") + moved + file("old/kustomization.yaml", "resources: [workers.yaml]"), nil},
-		"nothing if it is suspended":         {"suspend: true, ", unit("path: ./new") + moved, nil},
-		"nothing if it waits for its parent": {"dependsOn: [{name: flux-system}], ", unit("path: ./new") + moved, nil},
+		"a pool that moves with its path":     {"", unit("path: ./new") + moved, []string{"workers"}},
+		"a pool that leaves with the unit":    {"", fleet("") + moved, []string{"workers"}},
+		"all pools if the old folder empties": {"", unit("path: ./new") + file("new/workers.yaml", workers) + file("old/README.md", "Moved."), []string{"spare", "workers"}},
+		"nothing if the definition stays":     {"", unit("path: ./old") + moved, nil},
+		"nothing if the old files stay":       {"", unit("path: ./new") + moved + both, nil},
+		"nothing if a pool is only edited":    {"", unit("path: ./new") + moved + file("old/workers.yaml", pool("workers", "replicas: 2")), nil},
+		"nothing if the old path is gone":     {"", unit("path: ./new") + file("new/workers.yaml", workers), nil},
+		"nothing if the old path is broken":   {"", unit("path: ./new") + moved + file("old/kustomization.yaml", "resources: [workers.yaml]"), nil},
+		"nothing if it is suspended":          {"suspend: true, ", unit("path: ./new") + moved, nil},
+		"nothing if it waits for its parent":  {"dependsOn: [{name: flux-system}], ", unit("path: ./new") + moved, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.ElementsMatch(t, tc.want, dropped(t, compared(t, unit(tc.spec+"path: ./old")+both, tc.after, pipeline.Mode{})))
+		})
+	}
+}
+
+func TestWhatAnOutdatedApplicationDrops(t *testing.T) {
+	const allowEmpty = "automated: {prune: true, allowEmpty: true}"
+	note := file("old/note.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: note}}\n")
+	workload := file("old/web.yaml", "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}\n")
+	for name, tc := range map[string]struct {
+		syncPolicy, options, leftBehind string
+		want                            []string
+	}{
+		"an emptied folder with allowEmpty":    {syncPolicy: allowEmpty, want: []string{"workers"}},
+		"nothing without allowEmpty":           {syncPolicy: "automated: {prune: true}"},
+		"nothing if only a comment stays":      {syncPolicy: "automated: {prune: true}", leftBehind: file("old/note.yaml", "# Moved.\n")},
+		"a folder that keeps a ConfigMap":      {syncPolicy: "automated: {prune: true}", leftBehind: note, want: []string{"workers"}},
+		"a folder that keeps a workload":       {syncPolicy: "automated: {prune: true}", leftBehind: workload, want: []string{"workers"}},
+		"nothing if kustomize cannot build":    {syncPolicy: allowEmpty, options: ", kustomize: {namespace: default}", leftBehind: note},
+		"nothing if somebody syncs it by hand": {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			repository := func(folder string) string {
+				source := "source: {repoURL: 'https://git.example.com/fleet', path: " + folder + tc.options + "}"
+				return file("app.yaml", pipelinetest.Object(manifest.Application, "name: pools", source+", destination: {name: in-cluster}, syncPolicy: {"+tc.syncPolicy+"}")) +
+					file(folder+"/kustomization.yaml", "resources: [workers.yaml]\n") + file(folder+"/workers.yaml", workers)
+			}
+			assert.ElementsMatch(t, tc.want, dropped(t, compared(t, repository("old"), repository("old/new")+tc.leftBehind, pipeline.Mode{})))
 		})
 	}
 }

@@ -73,7 +73,7 @@ func renderUnitStates(order apply.SyncOrder, head *target.Unit) (states []UnitSt
 	for _, c := range candidates {
 		var gaps []render.Gap
 		switch {
-		case c.output == nil, c.output == base.Unit:
+		case c.output == nil, c.output == base.Unit, apply.SkipsOutput(c.output):
 		case c.output.Rendered(), !base.Rendered() && wouldBuild(c.output):
 			distinct, gapsBelow := c.distinctStates(head)
 			states, gaps = append(states, distinct...), gapsBelow
@@ -179,7 +179,7 @@ func withDescendants(head *target.Unit, output *render.Unit) (outputs intermedia
 			continue
 		}
 		switch inState := render.ChildInIntermediateState(output, child.OtherSide.Unit, child.Unit); {
-		case inState == nil:
+		case inState == nil, apply.SkipsOutput(inState):
 		case inState.Rendered():
 			convertObjects(inState, model.AsManifest)
 			below, gapsBelow := withDescendants(child, inState)

@@ -134,6 +134,10 @@ func (n *node) renderState(parent *Unit) *Unit {
 	return n.Graph.newUnit(n, parent)
 }
 
+// MissesKustomization reports whether Argo CD would run kustomize in a folder of the unit that has no kustomization.
+// That fails, whereas the folder renders to no objects here.
+func (u *Unit) MissesKustomization() bool { return u.node != nil && u.node.KustomizationMissing }
+
 // IsReleaseOfGitChart reports whether a Flux or Argo CD object installs a chart from git, and was rendered.
 func (u *Unit) IsReleaseOfGitChart() bool {
 	return CanRenderStates(u) && u.Rendered() && slices.ContainsFunc(u.node.charts, func(c Chart) bool { return len(c.Files()) > 0 })

@@ -29,6 +29,8 @@ type unitTraits struct {
 	OwnPolicy bool
 	// Cyclic is true for a kustomization that includes itself.
 	Cyclic bool
+	// KustomizationMissing is true if an Application has options for kustomize, and its folder no kustomization.
+	KustomizationMissing bool
 	// Unwrapped is true if the output is only the objects that the definition embeds, as in a ManifestWork.
 	Unwrapped bool
 	// Bundles are the Rancher Fleet bundles that the unit declares. Their folders are paths of the revision.

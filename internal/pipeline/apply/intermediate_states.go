@@ -210,6 +210,18 @@ func startsSync(base *target.Unit, in Input) bool {
 	return true
 }
 
+// SkipsOutput reports whether Argo CD applies nothing of what an Application renders here, and so prunes nothing.
+// That matters only between base and head: a head with such an output still counts as a deletion.
+func SkipsOutput(u *render.Unit) bool {
+	if u.Definition == nil || u.Definition.GroupKind() != manifest.Application {
+		return false
+	}
+	// An automated sync that would prune every object is skipped.
+	isEmpty := u.Rendered() && len(u.Objects) == 0 && len(u.SkippedKinds()) == 0
+	allowsEmpty := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "automated", "allowEmpty"))
+	return u.MissesKustomization() || isEmpty && !allowsEmpty && !syncsManually(&target.Unit{Unit: u})
+}
+
 // SyncsOnlyOnRequest reports whether a unit is an Application without automated sync.
 func SyncsOnlyOnRequest(u *target.Unit) bool {
 	return definedBy(u, manifest.Application) && syncsManually(u)

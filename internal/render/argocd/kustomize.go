@@ -17,7 +17,9 @@ import (
 // planKustomize plans the kustomize build of an Application. Argo CD first writes options, which is
 // spec.source.kustomize, into the kustomization in dir with `kustomize edit`. This edits a copy in memory.
 func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.Value) {
-	original := r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()
+	file := kustomize.File(s.Tree, dir)
+	r.KustomizationMissing = r.KustomizationMissing || file == ""
+	original := r.Graph.Store().File(s.Tree, file).Document()
 	k := kustomization.Overlay{Base: original}
 	k.AddCommonFields(options, s.Tree, dir)
 	k.Replace("namespace", options.Find("namespace"))
