@@ -3,6 +3,8 @@ package cases
 import (
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 const (
@@ -71,7 +73,9 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 		deliveryEdit{"the cluster set is removed", "hub/cluster-set.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is removed", "hub/east.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is added", "hub/north.yaml", "", "{apiVersion: cluster.open-cluster-management.io/v1, kind: ManagedCluster, metadata: {name: north}}", ""},
-		deliveryEdit{"a label is edited", "hub/east.yaml", "region: eu", "region: us", dependsOnObject},
+		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "region: eu", "region: us", ""},
+		deliveryEdit{"the cluster is no longer accepted", "hub/east.yaml", "hubAcceptsClient: true", "hubAcceptsClient: false", dependsOnObject},
+		deliveryEdit{"the lease of a cluster", "hub/east.yaml", "spec: {", "spec: {leaseDurationSeconds: 30, ", ""},
 		deliveryEdit{"a new label that the Placement excludes", "hub/east.yaml", "region:", "retired: 'true', region:", dependsOnObject},
 		deliveryEdit{"a new label for another cluster set", "hub/east.yaml", "region:", "cluster.open-cluster-management.io/clusterset: eu, region:", dependsOnObject},
 		deliveryEdit{"another new label", "hub/east.yaml", "region:", "backup: daily, region:", ""},
@@ -92,6 +96,49 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 		deliveryEdit{"the Placement of an add-on", "hub/placement.yaml", "[all]", "[eu]", ""},
 		deliveryEdit{"a cluster with only add-ons", "hub/east.yaml", "", "", ""},
 	)
+}
+
+func TestGeneratorInTheNamespaceOfATeam(t *testing.T) {
+	const blocked = "may depend on this object"
+	set := strings.Replace(sitesWithPools(decisionGenerator, ""), "namespace: argocd", "namespace: team", 1)
+	testEdits(t, hubObjects+clusterSecret+set,
+		deliveryEdit{"its Placement is edited", "hub/placement.yaml", "[all]", "[eu]", blocked},
+		deliveryEdit{"the binding is removed", "hub/binding.yaml", "", "", blocked},
+		deliveryEdit{"its ConfigMap", "hub/decisions.yaml", "clusterName", "name", blocked},
+		deliveryEdit{"a cluster Secret is removed", "hub/secret.yaml", "", "", blocked},
+		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", ""},
+		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "gold", "silver", ""},
+	)
+}
+
+func TestLabelsThatSelectorsUse(t *testing.T) {
+	const (
+		ownSpec    = "  clusterSets: [all]\n  predicates: [{requiredClusterSelector: {labelSelector: {matchExpressions: [{key: retired, operator: DoesNotExist}]}}}]\n"
+		byTier     = "  predicates: [{requiredClusterSelector: {labelSelector: {matchLabels: {tier: gold}}}}]\n"
+		clusterSet = "kind: ManagedClusterSet\nmetadata: {name: all}\n"
+		setByTier  = clusterSet + "spec: {clusterSelector: {selectorType: LabelSelector, labelSelector: {matchLabels: {tier: gold}}}}\n"
+	)
+	for _, test := range []struct {
+		title string
+		// replacements turn hubObjects into the hub of the test, in which the label tier is then edited.
+		replacements []string
+		blocked      string
+	}{
+		{"the Placement matches it", []string{ownSpec, byTier}, dependsOnObject},
+		{"the Placement spreads by it", []string{ownSpec, "  spreadPolicy: {spreadConstraints: [{topologyKey: tier, topologyKeyType: Label}]}\n"}, dependsOnObject},
+		{"a listed cluster set matches it", []string{clusterSet, setByTier}, dependsOnObject},
+		{"a bound cluster set matches it", []string{ownSpec, "  numberOfClusters: 2\n", clusterSet, setByTier}, dependsOnObject},
+		{"the Placement is missing", []string{"name: sites, namespace: argocd", "name: other, namespace: argocd"}, dependsOnObject},
+		{"a cluster set is missing", []string{ownSpec, "  clusterSets: [all, elsewhere]\n"}, dependsOnObject},
+		{"no binding shows the cluster sets", []string{ownSpec, "  numberOfClusters: 2\n", "name: all, namespace: argocd", "name: all, namespace: policies"}, dependsOnObject},
+		{"a variable hides the key", []string{"key: retired", "key: '${LABEL}'"}, dependsOnObject},
+		{"the hub creates the cluster set", []string{ownSpec, "  clusterSets: [global]\n"}, ""},
+		{"only another Placement matches it", []string{"name: monitoring, namespace: argocd}\nspec: {clusterSets: [all]}\n", "name: monitoring, namespace: argocd}\nspec:\n" + byTier}, ""},
+	} {
+		hub := strings.NewReplacer(test.replacements...).Replace(hubObjects)
+		require.NotEqual(t, hubObjects, hub, test.title)
+		testEdits(t, hub+sitesWithPools(decisionGenerator, ""), deliveryEdit{test.title, "hub/east.yaml", "gold", "silver", test.blocked})
+	}
 }
 
 func TestOtherFormsOfAGeneratorsObjects(t *testing.T) {

@@ -29,32 +29,36 @@ type poolSet struct {
 	unit *target.Unit
 	// decisionGenerators and clusterGenerators are its Cluster Decision Resource and Cluster generators.
 	decisionGenerators, clusterGenerators []model.Value
-	// selectionObjects lists the objects of both revisions for which kinds.SelectsClusters is true.
-	selectionObjects func() []*model.Object
+
+	// These are computed when first needed, and only once, because a change may edit a label of every cluster.
+	selection  func() *selectionIndex
+	selectors  func() selectors
+	labelUses  *manifest.Memo[string, labelUse]
+	labelReads *manifest.Memo[string, bool]
 }
 
 func findPoolSets(change *pipeline.Change) (sets []poolSet) {
 	if change.BaseIsPlain() {
 		return nil
 	}
-	selectionObjects := sync.OnceValue(func() []*model.Object { return findSelectionObjects(headAndBaseUnits(change)) })
+	selection := sync.OnceValue(func() *selectionIndex { return newSelectionIndex(headAndBaseUnits(change)) })
 	for _, u := range change.Units.Base {
 		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && isControllerManaged(u) && inBothRevisions(u)
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
-			spec := u.Definition.Find("spec")
-			sets = append(sets, poolSet{
-				unit: u, selectionObjects: selectionObjects,
-				decisionGenerators: argocd.Generators(spec, "clusterDecisionResource"), clusterGenerators: argocd.Generators(spec, "clusters"),
-			})
+			sets = append(sets, newPoolSet(u, selection))
 		}
 	}
 	return sets
 }
 
-func findSelectionObjects(units []*target.Unit) []*model.Object {
-	return lists.FlatMap(units, func(u *target.Unit) []*model.Object {
-		return lists.FilterMap(u.Objects, func(o *render.Object) (*model.Object, bool) { return o.Object, kinds.SelectsClusters(o.GroupKind()) })
-	})
+func newPoolSet(u *target.Unit, selection func() *selectionIndex) poolSet {
+	spec := u.Definition.Find("spec")
+	set := poolSet{
+		unit: u, decisionGenerators: argocd.Generators(spec, "clusterDecisionResource"), clusterGenerators: argocd.Generators(spec, "clusters"),
+		selection: selection, labelUses: new(manifest.Memo[string, labelUse]), labelReads: new(manifest.Memo[string, bool]),
+	}
+	set.selectors = sync.OnceValue(set.findSelectors)
+	return set
 }
 
 // title includes the file, since several management clusters may have a set of this name.
@@ -100,9 +104,12 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 		if key, isLabel := f.labelKey(); isLabel {
 			return c.old.GroupKind() == kinds.ManagedCluster && (s.readsLabel(key) || mayLosePools && s.mayDeselectBy(key, f))
 		}
-		return mayLosePools && f.path[0] != "metadata"
+		return mayLosePools && f.path[0] != "metadata" && !f.within(harmlessInManagedCluster)
 	})
 }
+
+// harmlessInManagedCluster only says how often the cluster's agent reports to the hub.
+var harmlessInManagedCluster = patterns("spec.leaseDurationSeconds")
 
 // unregistersCluster is false for an edit of only the credentials in a cluster Secret.
 func unregistersCluster(c *objectChange) bool {

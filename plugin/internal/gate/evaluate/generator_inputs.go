@@ -34,10 +34,23 @@ func (s poolSet) mayRead(o *model.Object) bool {
 		return s.mayUsePlacement(o.Namespace, placement)
 	case manifest.ConfigMap:
 		link := kinds.Link{Kind: o.Kind, Name: o.Name}
-		return mayBeSameNamespace(o.Namespace, s.unit.Namespace) && slices.Contains(generatorConfigMaps(s.unit.Definition.Find("spec")), link)
+		return s.mayReadIn(o.Namespace) && slices.Contains(generatorConfigMaps(s.unit.Definition.Find("spec")), link)
 	}
 	// The Secrets of a Cluster generator need no rule here, because rendering shows their effect.
-	return hasDecisions && mayBeSameNamespace(o.Namespace, s.unit.Namespace) && render.IsClusterSecret(o)
+	return hasDecisions && s.mayReadIn(o.Namespace) && render.IsClusterSecret(o)
+}
+
+// usualArgoCDNamespaces are those in which Argo CD and OpenShift GitOps are installed by default.
+var usualArgoCDNamespaces = []string{"argocd", "openshift-gitops"}
+
+// mayReadIn reports whether a namespace may be Argo CD's, in which a generator reads its inputs wherever its set is.
+// A set outside the usual namespaces may be in that of a team, and so rules out none.
+func (s poolSet) mayReadIn(namespace string) bool {
+	return s.likelyReadsIn(namespace) || !slices.Contains(usualArgoCDNamespaces, s.unit.Namespace)
+}
+
+func (s poolSet) likelyReadsIn(namespace string) bool {
+	return mayBeSameNamespace(namespace, s.unit.Namespace) || slices.Contains(usualArgoCDNamespaces, namespace)
 }
 
 func (s poolSet) usesPlacements() bool { return s.mayUsePlacement(anyName, anyName) }
@@ -46,13 +59,12 @@ func (s poolSet) usesPlacements() bool { return s.mayUsePlacement(anyName, anyNa
 // the clusters of that Placement with Argo CD.
 func (s poolSet) mayUsePlacement(namespace, name string) bool {
 	readsIt := func(generator model.Value) bool {
-		return mayBeSameNamespace(namespace, s.unit.Namespace) && mayBeSameName(name, placementOf(generator))
+		return s.mayReadIn(namespace) && mayBeSameName(name, placementOf(generator))
 	}
-	registersIt := func(o *model.Object) bool {
-		placement := o.Find("spec", "placementRef", "name").Text()
-		return o.GroupKind() == kinds.GitOpsCluster && mayBeSameNamespace(namespace, o.Namespace) && mayBeSameName(name, placement)
+	registersIt := func(o *render.Object) bool {
+		return mayBeSameNamespace(namespace, o.Namespace) && mayBeSameName(name, registeredPlacement(o))
 	}
-	return slices.ContainsFunc(s.decisionGenerators, readsIt) || s.usesClusters() && slices.ContainsFunc(s.selectionObjects(), registersIt)
+	return slices.ContainsFunc(s.decisionGenerators, readsIt) || s.usesClusters() && slices.ContainsFunc(s.selection().gitOpsClusters, registersIt)
 }
 
 var decisionSuffix = regexp.MustCompile(`-decision-\d+$`)
@@ -81,20 +93,15 @@ func mayBeSameNamespace(a, b string) bool {
 func (s poolSet) readsLabel(key string) bool {
 	matchesIt := func(generator model.Value) bool { return generator.Find("selector", "matchLabels", key).Present() }
 	set := s.unit.Definition
-	return slices.ContainsFunc(s.clusterGenerators, matchesIt) ||
-		len(s.clusterGenerators) > 0 && (set.Mentions("metadata.labels."+key) || hasExpressionOnLabel(set.Object, key))
+	return len(s.clusterGenerators) > 0 && s.labelReads.Get(key, func() bool {
+		return slices.ContainsFunc(s.clusterGenerators, matchesIt) || set.Mentions("metadata.labels."+key) || hasExpressionOnLabel(set.Object, key)
+	})
 }
 
 // mayDeselectBy reports whether the edit of a label may take a ManagedCluster out of a Placement of the set.
 func (s poolSet) mayDeselectBy(key string, edit field) bool {
-	switch {
-	case !s.usesPlacements():
-		return false
-	case edit.old.Exists(), key == kinds.ClusterSetLabel: // The Placement that needs the label may be outside the input.
-		return true
-	}
-	// A new label deselects a cluster only through an operator such as NotIn.
-	return slices.ContainsFunc(s.selectionObjects(), func(o *model.Object) bool { return hasExpressionOnLabel(o, key) })
+	use := s.labelUses.Get(key, func() labelUse { return s.placementUseOf(key) })
+	return use == labelDecisive || use == labelRequired && edit.old.Exists()
 }
 
 // readsAllLabels matches a template such as {{ toYaml .metadata.labels }}.
