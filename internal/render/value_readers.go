@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MayHideValueReaders reports whether a unit lacks remote content that may have a HelmRelease or
@@ -48,6 +49,23 @@ func MayGainValueReaders(u *Unit) bool {
 	isFolder := func(source model.Value) bool { return source.Find("path").Text() != "" }
 	hasFolder := u.Definition != nil && slices.ContainsFunc(u.Definition.Find("spec", "sources").Items(), isFolder)
 	return !u.installsChart() || hasFolder || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
+}
+
+// MissingValueSources lists the ConfigMaps and Secrets that the unit names, as in valuesFrom, and that git lacks.
+func (u *Unit) MissingValueSources() []model.Reference {
+	if u.node == nil {
+		return nil
+	}
+	return lists.FilterMap(u.node.lookups, func(l lookup) (model.Reference, bool) {
+		return l.ref, isConfigMapOrSecret(l.ref) && l.ref != ClusterSecrets && len(l.found) == 0
+	})
+}
+
+// TakesValuesFrom reports whether a name that the unit looked up led to the given object in git.
+func (u *Unit) TakesValuesFrom(ref model.Reference) bool {
+	return u.node != nil && slices.ContainsFunc(u.node.lookups, func(l lookup) bool {
+		return slices.ContainsFunc(l.found, func(o providedObject) bool { return o.Reference() == ref })
+	})
 }
 
 func (u *Unit) installsChart() bool { return u.Remote() || u.Kind == manifest.HelmRelease.Kind }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -23,12 +24,7 @@ func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
 	}
 
 	o := c.object()
-	deliverers := lists.Filter(r.units, func(u *target.Unit) bool {
-		return slices.ContainsFunc(u.Objects, func(delivered *render.Object) bool { return delivered.Reference() == o.Reference() })
-	})
-	sharesCluster := func(u *target.Unit) bool {
-		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return mayBeSameTarget(d.Target, u.Target) })
-	}
+	sharesCluster := r.sharesClusterWith(o)
 	isVisibleReader := func(u *target.Unit) bool {
 		return !u.NotApplied && sharesCluster(u) && u.HasWorkloadThatReads(manifest.SecretOf(o))
 	}
@@ -38,6 +34,16 @@ func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
 		return nil, false
 	}
 	return candidates[i], true
+}
+
+// sharesClusterWith returns a test for the units that may deliver to a management cluster that gets the object.
+func (r *relations) sharesClusterWith(o *model.Object) func(*target.Unit) bool {
+	deliverers := lists.Filter(r.units, func(u *target.Unit) bool {
+		return slices.ContainsFunc(u.Objects, func(delivered *render.Object) bool { return delivered.Reference() == o.Reference() })
+	})
+	return func(u *target.Unit) bool {
+		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return mayBeSameTarget(d.Target, u.Target) })
+	}
 }
 
 // EditsMachineDataOf reports whether a change edits a ConfigMap or Secret through which an unrendered unit

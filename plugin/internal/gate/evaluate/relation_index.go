@@ -28,6 +28,7 @@ type relations struct {
 	// sources may read any ConfigMap or Secret.
 	units                  []*target.Unit
 	unitsWithHiddenReaders func() []*target.Unit
+	missingValues          func() []missingValues
 	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
 	unitKeys map[string]bool
 	// unrenderedInputs are the objects that unrendered parts of units read, and renderedInputs those
@@ -77,6 +78,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 
 	r.units = units
 	r.unitsWithHiddenReaders = sync.OnceValue(func() []*target.Unit { return lists.Filter(units, mayHideReaders) })
+	r.missingValues = sync.OnceValue(func() []missingValues { return findMissingValues(units) })
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })

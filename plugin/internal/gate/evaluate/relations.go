@@ -83,6 +83,9 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 		c.relation = indirectInput
 		c.whyRelated = "this object is an input of " + link.unit + ", which was not rendered"
 		c.mayBeSelectedByLabels = link.Name == "" // A label selector has no name.
+	} else if values, found := r.findPossibleCopy(c); found {
+		c.relation = indirectInput
+		c.whyRelated = values.reader.String() + " reads " + values.Kind + " " + values.Name + ", which is not in the input and may be a copy of this object"
 	} else if link, found := findInput(r.renderedInputs(), ref); found {
 		c.renderedBy = link.unit // It needs no relation, because that release's output shows the effect.
 	} else if c.isWrapper() {
@@ -91,6 +94,8 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	} else if c.isPrunedInstaller() {
 		c.relation = makesMachines
 		c.whyRelated = "the objects that it installed are unknown"
+	} else if c.coverage == verdictInput && manifest.SecretOf(o).GroupKind == manifest.Secret {
+		c.renderedBy = "a MachinePool" // It has the user data, and the pool's verdict shows the effect.
 	} else if u, found := r.findHiddenReader(c); found {
 		c.relation = possibleInput
 		c.whyRelated = "its keys suggest machines, and its reader may be in " + u.String() + ", which was not rendered"
