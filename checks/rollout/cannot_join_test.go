@@ -74,6 +74,45 @@ func TestCannotJoin(t *testing.T) {
 	}
 }
 
+func TestSettingsThatHarmAReplacement(t *testing.T) {
+	talos := func(config string) []string {
+		spec := "spec: {version: v1.32.1, controlPlaneConfig: {controlplane: {generateType: controlplane, " + config + "}}}\n"
+		return []string{model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha3", "TalosControlPlane", "prod", spec)}
+	}
+	openStack := func(release, cluster string) []string {
+		return []string{
+			textedit.First(sample.ControlPlane{Version: release}.YAML(), "DockerMachineTemplate", "OpenStackMachineTemplate"),
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "OpenStackMachineTemplate", "prod-1", "spec: {template: {spec: {}}}\n"),
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "OpenStackCluster", "prod", "spec: {"+cluster+"}\n"),
+			model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", `spec:
+  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: prod}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: OpenStackCluster, name: prod}
+`),
+		}
+	}
+	const (
+		balanced = "apiServer: {managedLoadBalancer: {}}"
+		disabled = "apiServer: {managedLoadBalancer: {enabled: false}}"
+		named    = "apiServer: {floatingIP: 192.0.2.1}"
+	)
+	for name, test := range map[string]struct {
+		changed, base []string
+		want          string
+	}{
+		"a disabled load balancer":  {openStack("v1.32.2", disabled), openStack("v1.32.1", disabled), "^warning replacing .*floating IP"},
+		"no machine is replaced":    {openStack("v1.32.1", disabled), openStack("v1.32.1", disabled), "^$"},
+		"a load balancer":           {openStack("v1.32.2", balanced), openStack("v1.32.1", balanced), "^$"},
+		"the spec names the IP":     {openStack("v1.32.2", named), openStack("v1.32.1", named), "^$"},
+		"a raised talosVersion":     {talos("talosVersion: v1.10"), talos("talosVersion: v1.9"), "^warning replacing .*talosVersion"},
+		"a patch of talosVersion":   {talos("talosVersion: v1.9.2"), talos("talosVersion: v1.9.1"), "^$"},
+		"the last patch is removed": {talos("strategicPatches: []"), talos("strategicPatches: ['machine: {}']"), "^warning replacing .*without end"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			assert.Regexp(t, test.want, findingsOf(t, "rollout/cannot-join", test.changed, test.base))
+		})
+	}
+}
+
 // obstacleTrial is a pool before and after it gets a setting.
 type obstacleTrial struct {
 	with, without []string

@@ -15,7 +15,7 @@ import (
 // ClusterClass that names it, the Clusters of that class, and the pools of those Clusters.
 func (s *Scope) markAffected() {
 	objects := s.objectsWithReferences()
-	s.deps = manifest.NewDependencies(objects)
+	s.deps = dependenciesWithUserData(objects)
 	s.affected = s.reachedFrom(s.refsWhere((*apply.Outcome).Changes), objects)
 	if forced := s.refsWhere(apply.IsNewlyForced); len(forced) > 0 {
 		s.newlyForced = s.reachedFrom(forced, objects)

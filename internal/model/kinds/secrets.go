@@ -105,6 +105,28 @@ func externalKeys(spec model.Value) (keys []string, complete bool) {
 	return keys, complete && !spec.Find("dataFrom").Exists()
 }
 
+// ValueOfKey returns the decoded value of a key in a Secret or ConfigMap. An encrypted value stays as it is.
+func ValueOfKey(o *model.Object, key string) (value string, found bool) {
+	if v := o.Find("stringData", key); v.Exists() {
+		return v.Text(), true
+	}
+	v := o.Find("data", key)
+	if decoded, isDecoded := DecodeData(o, v); isDecoded {
+		return decoded, v.Exists()
+	}
+	return v.Text(), v.Exists()
+}
+
+// RecipeOfKey returns a text that changes if a SealedSecret or ExternalSecret may give a key another value.
+func RecipeOfKey(o *model.Object, key string) string {
+	spec := o.Find("spec")
+	if sealed := spec.Find("encryptedData", key); sealed.Exists() && !spec.Find("template", "data", key).Exists() {
+		return sealed.Text()
+	}
+	// A template may use any other entry.
+	return spec.Canonical(func(name string, _ model.Value) bool { return name == "metadata" || name == "refreshInterval" })
+}
+
 // EditedKeys lists the keys of a Secret, SealedSecret or ConfigMap that both versions have, but with different
 // values. after is nil if the object is removed.
 func EditedKeys(before, after *model.Object) []string {

@@ -138,9 +138,8 @@ func (k *Kind) admitUpdate(r request, specs admittedSpecs) Admission {
 	var out Admission
 	var refused []path
 	for _, d := range k.admissionDiffer(r).diff(nil, specs.old, specs.changed) {
-		excuses := func(c Check) bool { return d.path.within(c.Field) && c.applies(r.variables(specs)) }
 		switch answer := k.judgeEdit(d, r, specs); {
-		case answer == acceptedEdit, slices.ContainsFunc(k.Immutable.ExceptWhen, excuses):
+		case answer == acceptedEdit, anyCovers(k.Immutable.ExceptWhen, d.path, r.variables(specs)):
 		case answer == possiblyNoEdit:
 			out.Uncertain = true
 		case answer != refusedEdit:
@@ -162,6 +161,11 @@ func (k *Kind) admitUpdate(r request, specs admittedSpecs) Admission {
 		out.Refusals = append(out.Refusals, Refusal{field, "field is immutable"})
 	}
 	return out
+}
+
+// anyCovers reports whether a check for the field, or for one of its parents, applies.
+func anyCovers(checks []Check, field path, vars variables) bool {
+	return slices.ContainsFunc(checks, func(c Check) bool { return field.within(c.Field) && c.applies(vars) })
 }
 
 const templateMetadataField = "spec.template.metadata"

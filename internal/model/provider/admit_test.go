@@ -85,7 +85,9 @@ var admissionRows = map[string][]string{
 	"OpenStackMachine":        {"refused flavor: <a|b>", "accepted identityRef: {name: <a|b>}", "refused identityRef: {name: a, <|region: b>}"},
 	"OpenStackFloatingIPPool": {"refused identityRef: {region: <a|b>}"},
 
+	"vmware.infrastructure/VSphereMachineTemplate": {"doubted api: v1beta1, failureDomain: <a|b>", "refused api: v1beta1, className: <a|b>"},
 	"VSphereMachineTemplate": {
+		"doubted api: v1beta1, network: {preferredAPIServerCidr: <a|b>}",
 		"accepted resources: {limits: {memory: <8192Mi|8Gi>}}", "refused resources: {limits: {memory: <8Gi|8G>}}",
 		"accepted <|resources: {requests: {memory: '0'}}>", "doubted api: v1beta1, failureDomain: <a|b>",
 		"refused <|powerOffMode: soft>", "doubted <|powerOffMode: hard>",

@@ -117,6 +117,9 @@ func (c *catalog) add(k *Kind) error {
 	if slices.ContainsFunc(k.Scaling, Scaling.isInvalid) {
 		return errors.New("scaling needs min, max, and a value of autoscales that fits its switch")
 	}
+	if len(k.KeepsEmptyLists) > 0 && len(k.Versions) == 0 {
+		return errors.New("keepsEmptyLists needs versions")
+	}
 	c.kinds[key] = k
 	for _, name := range k.aliases(templateRefField) {
 		path := splitField("spec." + name)

@@ -9,6 +9,7 @@ import (
 const (
 	templateRefField = "machineTemplate.spec.infrastructureRef"
 	poolVersionField = "MachinePool.version"
+	annotationsField = "Annotations"
 )
 
 // Compare predicts what an edit of a control plane or MachinePool does to its existing machines. It looks
@@ -20,11 +21,14 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 		return k.contract.Compare(old, changed, now)
 	}
 	// vars are what the CEL conditions in k can read. As in a CRD's rules, self is new and oldSelf is old.
-	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
+	vars := variables{
+		self: k.comparedFields(changed), oldSelf: k.comparedFields(old), cluster: old.Cluster,
+		name: stringAt(changed.Object, "metadata.name"), recorded: k.haveRecordAnnotations(old.Machines),
+	}
 	vars.poolAnnotations, _ = valueAt(changed.MachinePool, "metadata.annotations").(Object)
 
 	verdict := k.compareFields(old.Object, changed.Object, vars, now)
-	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...)
+	verdict.Changes = slices.Concat(verdict.Changes, k.addedEmptyLists(changed.Object, vars), k.unknownClusterChanges(old, changed))
 	verdict.Effect = strongestEffect(verdict.Changes)
 	verdict.OnDelete = k.OnDelete(changed.Object)
 
@@ -39,13 +43,42 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	return verdict
 }
 
+// comparedFields returns the normalized spec, with the annotations that the controller reads.
+func (k *Kind) comparedFields(s State) Object {
+	fields := k.normalize(s)
+	for _, key := range k.Annotations {
+		if value, _ := annotation(s.Object, key); value != "" {
+			setField(fields, joinFields(annotationsField, key), value)
+		}
+	}
+	return fields
+}
+
+// addedEmptyLists finds an edit such as `strategicPatches: []`, which changes nothing on a machine, and yet may
+// keep every Machine from matching its control plane.
+func (k *Kind) addedEmptyLists(changed Object, vars variables) []Change {
+	if len(k.KeepsEmptyLists) == 0 || apiVersion(changed) != k.Versions[len(k.Versions)-1] {
+		return nil
+	}
+	var changes []Change
+	for _, d := range (differ{seesEmptyLists: true}).diff(nil, vars.oldSelf, vars.self) {
+		if items, isList := d.to.([]any); isList && len(items) == 0 && d.from == nil && d.path.within(k.KeepsEmptyLists...) {
+			changes = append(changes, Change{
+				Path: d.path.format(k.root()), To: d.to, Effect: Unknown, Topic: Bootstrap,
+				Advice: "omit the empty list; if the API server stores it, no Machine matches it, and the provider replaces the machines without end",
+			})
+		}
+	}
+	return changes
+}
+
 // compareFields classifies each field that differs between the normalized specs in vars. The result has
 // only Changes, Ignored and Due.
 func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time) Verdict {
 	var verdict Verdict
 	for _, d := range k.diff(nil, vars.oldSelf, vars.self) {
 		rule := k.ruleFor(d, vars)
-		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: rule.Effect, Topic: topicOf(d.path)}
+		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: rule.Effect, Topic: topicOf(d.path), Advice: rule.Advice}
 		// A field that a live object has and the manifest lacks may be a webhook's default, and no edit.
 		oldIsLive := valueAt(old, "metadata.resourceVersion") != nil
 		mayBeDefault := oldIsLive && d.to == nil

@@ -25,6 +25,7 @@ import (
 //   - stored: in admission, whether the old object comes from a cluster, and so has its status and
 //     the fields that the provider has filled in.
 //   - poolAnnotations: the new annotations of the MachinePool, if there is one.
+//   - recorded: whether the Machines of a control plane are known, and all have the annotations of Kind.ConfigRecords.
 //
 // cel.bind, all(i, item, ...) and CEL's extensions for strings and sets are available. The functions
 // minor(v) and newer(a, b) take versions. Conditions about controller upgrades
@@ -58,13 +59,13 @@ type variables struct {
 	object, oldObject      Object
 	poolAnnotations        Object
 	name                   string
-	stored                 bool
+	stored, recorded       bool
 }
 
 func (v variables) byName() Object {
 	return Object{
 		"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "object": v.object, "oldObject": v.oldObject,
-		"poolAnnotations": v.poolAnnotations, "name": v.name, "stored": v.stored,
+		"poolAnnotations": v.poolAnnotations, "name": v.name, "stored": v.stored, "recorded": v.recorded,
 	}
 }
 
@@ -118,6 +119,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("object", object),
 		cel.Variable("oldObject", object),
 		cel.Variable("stored", cel.BoolType),
+		cel.Variable("recorded", cel.BoolType),
 		cel.Variable("poolAnnotations", object),
 
 		// These describe a pool whose controller is upgraded; see Subject.
@@ -132,6 +134,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("ipv6", cel.BoolType),
 
 		// These describe a machine that has to join the cluster; see Obstacle.
+		cel.Variable("newSelf", object),
 		cel.Variable("scripts", cel.StringType),
 		cel.Variable("flag", cel.StringType),
 		cel.Variable("value", cel.StringType),

@@ -56,6 +56,37 @@ func ContentReferencesOf(o *model.Object) []ContentReference {
 	})
 }
 
+// userDataKey is the key of a bootstrap data Secret in Cluster API's contract.
+const userDataKey = "value"
+
+// FollowedContent lists the keys of Secrets whose edit replaces the instances of a MachinePool, because its provider
+// treats new user data like an edit of the bootstrap configuration. infrastructure and config are the objects that
+// the pool refers to, or nil if they are not known.
+func FollowedContent(pool, infrastructure, config *model.Object) []ContentReference {
+	if infrastructure == nil {
+		return nil
+	}
+	var refs []ContentReference
+	switch {
+	case config != nil:
+		refs = ContentReferencesOf(config)
+	case !pool.Find("spec", "template", "spec", "bootstrap", "configRef").Exists(): // Otherwise, the Secret is generated.
+		refs = ContentReferencesOf(pool)
+	}
+	if len(refs) == 0 {
+		return nil
+	}
+
+	spec, _ := infrastructure.Find("spec").Plain() // admission reports what cannot be read
+	if !MachinePool(infrastructure.Group(), infrastructure.Kind).FollowsBootstrapConfig(Object{"spec": spec}) {
+		return nil
+	}
+	for i := range refs {
+		refs[i].Key = cmp.Or(refs[i].Key, userDataKey)
+	}
+	return refs
+}
+
 // Holder returns a reference to the Secret or ConfigMap, for a pool in the given namespace.
 func (r ContentReference) Holder(namespace string) model.Reference {
 	return model.Reference{GroupKind: model.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}

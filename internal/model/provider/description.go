@@ -30,6 +30,9 @@ type Source struct {
 	Files      []string `json:"files"`
 	// Compared lists the kinds whose refusals were compared with the running admission code of this revision.
 	Compared []string `json:"compared"`
+	// ComparedEffects lists the kinds whose Effects were compared with the running code by which this revision
+	// decides that a machine is outdated.
+	ComparedEffects []string `json:"comparedEffects"`
 }
 
 // Role is what a kind is to Cluster API.
@@ -57,7 +60,8 @@ const (
 //
 // A field is a dotted path and includes everything below it. "*" stands for any key
 // or list item. A machine pool has two more top-level fields: MachinePool is the spec
-// of its owner, and BootstrapConfig that of the owner's bootstrap configuration.
+// of its owner, and BootstrapConfig that of the owner's bootstrap configuration. In Effects, the
+// top-level field Annotations has those of the object's annotations that the kind lists.
 type Kind struct {
 	Name string `json:"kind"`
 	// Group is the API group without ".cluster.x-k8s.io".
@@ -86,6 +90,12 @@ type Kind struct {
 	// Nullable fields differ when one side is absent and the other is empty, false or 0, like pointers
 	// and map entries in Go. This does not extend to the fields below them.
 	Nullable []string `json:"nullable"`
+	// KeepsEmptyLists are the fields in or below which the controller tells an empty list from an absent one. Its
+	// record of a Machine omits the list, so no Machine would ever match. That holds only for the last of Versions,
+	// because a conversion drops the list.
+	KeepsEmptyLists []string `json:"keepsEmptyLists"`
+	// Annotations are the keys of the annotations that the controller reads like fields of the spec. They have no dots.
+	Annotations []string `json:"annotations"`
 	// Sensitive lists field names below which no value is printed. Package data reads it.
 	Sensitive []string `json:"sensitive"`
 
@@ -169,6 +179,8 @@ type Rule struct {
 	// Note says When in words, for the documentation. For an ignored edit, it is the reason that
 	// reports give.
 	Note string `json:"note"`
+	// Advice says how to settle the effect Unknown, if the provider's documentation cannot.
+	Advice string `json:"advice"`
 }
 
 // Occasion is an event at which machines get an edit that the provider ignores before.

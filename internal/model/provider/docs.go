@@ -19,6 +19,7 @@ For MachineDeployments and KubeadmControlPlanes, see [What rolls](rollouts.md). 
 
 The tables were written by reading each provider's source code, at the revision that its section names. No provider's controller was run, and the effect on a cloud's instances was inferred from the API calls that the provider makes.
 Where a section says so, the refused edits were also compared with the provider's running admission code: its CRDs, and its defaulting and validating webhooks. Each edit in that comparison set, changed or removed one field of a valid object.
+The replacements were compared in the same way only for the control planes of Talos, k0smotron and RKE2, with the running functions by which the provider decides that a machine is outdated.
 The tables cover the rules that compare an object with its previous state, but few of those that refuse an invalid value. To ask the provider's real webhooks, run ~check --server-dry-run~.
 
 ## How to read the tables
@@ -28,6 +29,7 @@ To find out what an edit does, look up the kind of the edited object, and find t
 
 * The path of a field starts below ~spec~, or below ~spec.template.spec~ in a template. In a path, ~*~ stands for any key or list item.
 * A path that begins with ~MachinePool~ or ~BootstrapConfig~ is a field of the pool's Cluster API MachinePool or of its bootstrap configuration.
+* A path that begins with ~Annotations~ is an annotation of the object.
 * A path that begins with ~Cluster~ is a field of the Cluster's managed control plane. If the Cluster has no managed control plane, the path is a field of its infrastructure cluster, such as an AWSCluster.
 * If you edit an unlisted field of an infrastructure cluster or a hosted control plane, ~check~ answers ~unknown~ for the MachinePools of that Cluster.
 * The tables also apply to the objects that Cluster API generates from a ClusterClass.
@@ -93,6 +95,9 @@ func (p *Provider) writeDocs(b *bytes.Buffer) {
 		fmt.Fprintf(b, "\nThis section is based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
 		if len(s.Compared) > 0 {
 			fmt.Fprintf(b, "The refusals of these kinds were compared with the running admission code of that revision: %s.\n", strings.Join(s.Compared, ", "))
+		}
+		if len(s.ComparedEffects) > 0 {
+			fmt.Fprintf(b, "The replacements of these kinds were compared with the running code of that revision: %s.\n", strings.Join(s.ComparedEffects, ", "))
 		}
 	}
 	if p.Since != "" {
@@ -162,6 +167,9 @@ func (k *Kind) tableRows() []string {
 		}
 	}
 	addRow("May be refused", "Whether the edit is refused depends on the provider's release.", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
+	for _, c := range k.Immutable.MutableWhen {
+		addRow("May be refused", "Newer releases ignore the field "+c.Message+".", c.Field)
+	}
 	addRow("Depends on the default", "", k.Immutable.Defaulted...)
 	addRow("Depends on the default", "The default is derived from other fields.", lists.Map(k.Immutable.Computed, func(c Computed) string { return c.Field })...)
 	addRow("May be refused", "The provider's controller fills the field in, so you can add only the value that it has stored.", k.Immutable.FilledIn...)
@@ -180,6 +188,10 @@ func (k *Kind) tableRows() []string {
 	}
 	for _, c := range k.DoubtChecks {
 		addRow("May be refused", c.Message, c.Field)
+	}
+	if len(k.KeepsEmptyLists) > 0 {
+		note := "This row applies only if you add an empty list in " + k.Versions[len(k.Versions)-1] + ". The provider may then replace the machines without end."
+		addRow(effectTitles[Unknown], note, k.KeepsEmptyLists...)
 	}
 	for _, r := range k.Effects {
 		title := effectTitles[r.Effect]

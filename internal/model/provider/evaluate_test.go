@@ -60,6 +60,7 @@ var edits = map[string][]string{
 	"OtherManagedControlPlane": {"none version: <v1|v2>"},
 	"RKE2ControlPlane": {
 		"none agentConfig: {<|airGapped: false, nodeLabels: [], additionalUserData: {}>}",
+		"replace serverConfig: {<|auditPolicySecret: {}>}",
 		"replace <|gzipUserData: false>", "replace agentConfig: {<|kubelet: {}>}", "replace agentConfig: {nodeAnnotations: {<|a.b/c: ''>}}",
 		`none agentConfig: {additionalUserData: {data: {users: <"[a]"|"\n- a\n">}}}`,
 		"none infrastructureRef: {name: a}, <|machineTemplate: {infrastructureRef: {name: a}}>",
@@ -71,6 +72,9 @@ var edits = map[string][]string{
 		"unknown api: <v1beta2|v2>, <files|writeFiles>: [a]",
 	},
 	"TalosControlPlane": {
+		"unknown api: v1alpha3, controlPlaneConfig: {controlplane: {<|strategicPatches: []>}}",
+		"none api: v1alpha3, controlPlaneConfig: {controlplane: {<strategicPatches: []|>}}",
+		"none api: v1alpha3, controlPlaneConfig: {init: {<|strategicPatches: []>}}",
 		"none version: <|v>1.32.1", "none controlPlaneConfig: {init: {data: <a|b>}}", "refused rolloutStrategy: {type: <OnDelete|Recreate>}",
 		"replace controlPlaneConfig: {controlplane: {configPatches: [{value: {<|enabled: false>}}]}}",
 	},
@@ -81,6 +85,8 @@ var edits = map[string][]string{
 		"replace kthreesConfigSpec: {serverConfig: {<|disableCloudController: false>}}", "replace kthreesConfigSpec: {serverConfig: {<|cloudProviderName: ''>}}",
 	},
 	"K0sControlPlane": {
+		"unknown k0sConfigSpec: {<|args: []>}", "none api: v1beta1, k0sConfigSpec: {<|args: []>}",
+		"unknown k0sConfigSpec: {k0s: {spec: {storage: {type: <etcd|kine>}}}}", "none k0sConfigSpec: {k0s: {spec: {network: {provider: <a|b>}}}}",
 		"inPlace version: v1.<32|30>.0", "inPlace version: v1.32.0<|+k0s.1>", "replace version: v1.32.<0|1>, k0sConfigSpec: {args: [<a|b>]}",
 		"none <api: v1beta1,|> k0sConfigSpec: {<preStartCommands|preK0sCommands>: [a]}",
 		"none <api: v1beta1,|> k0sConfigSpec: <{ignition: {variant: a}}|{provisioner: {type: ignition, ignition: {variant: a}}}>",
@@ -247,6 +253,27 @@ func TestAutoscaledScaleSetIsNotReplaced(t *testing.T) {
 			changed := state(t, k, "template: {image: {id: b}}")
 			changed.MachinePool["metadata"] = Object{"annotations": Object{"cluster.x-k8s.io/replicas-managed-by": manager}}
 			assert.Equal(t, want, result(k, state(t, k, "template: {image: {id: a}}"), changed))
+		})
+	}
+}
+
+func TestAnnotationThatSelectsAnImage(t *testing.T) {
+	const windows = "template: {osDisk: {osType: Windows}}"
+	for _, test := range []struct {
+		name, spec, from, to string
+		want                 Effect
+	}{
+		{name: "another year", spec: windows, from: "windows-2019", to: "windows-2022", want: Replace},
+		{name: "it may spell out the default", spec: windows, to: "windows-2022", want: Unknown},
+		{name: "Linux", spec: "template: {osDisk: {osType: Linux}}", from: "windows-2019", to: "windows-2022", want: None},
+		{name: "a fixed image", spec: "template: {osDisk: {osType: Windows}, image: {id: a}}", from: "windows-2019", to: "windows-2022", want: None},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			k := kindNamed(t, "AzureMachinePool")
+			old, changed := state(t, k, test.spec), state(t, k, test.spec)
+			setField(old.Object, "metadata.annotations.windowsServerVersion", test.from)
+			setField(changed.Object, "metadata.annotations.windowsServerVersion", test.to)
+			assert.Equal(t, test.want, k.Compare(old, changed, now).Effect)
 		})
 	}
 }

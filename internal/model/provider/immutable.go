@@ -42,6 +42,9 @@ type Immutable struct {
 	// MutableFields and MutableVersions can be edited in some releases of the provider.
 	MutableFields   []string `json:"mutableFields"`
 	MutableVersions []string `json:"mutableVersions"`
+	// MutableWhen lists fields that a conversion ignores if a condition is true, so that only older releases refuse
+	// their edit. Each message completes "Newer releases ignore the field".
+	MutableWhen []Check `json:"mutableWhen"`
 }
 
 func (i Immutable) fields() []string { return slices.Concat(i.Always, i.OnceSet, i.WhileSet) }
@@ -144,7 +147,7 @@ func (k *Kind) judgeEditInOneVersion(d difference, r request, specs admittedSpec
 		return dependsOnDecoding
 	case mayBeDefault:
 		return dependsOnDefault
-	case d.path.within(i.MutableFields...):
+	case d.path.within(i.MutableFields...), anyCovers(i.MutableWhen, d.path, r.variables(specs)):
 		return dependsOnRelease
 	}
 	return refusedEdit

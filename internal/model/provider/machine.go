@@ -89,6 +89,19 @@ func (k *Kind) machineVersion(m Machine, controlPlaneVersion string) string {
 	return version
 }
 
+// haveRecordAnnotations reports whether there are Machines, and each has the annotations in which the provider
+// records its configuration. A Machine from an older release may lack them.
+func (k *Kind) haveRecordAnnotations(machines []Object) bool {
+	for _, machine := range machines {
+		for _, record := range k.ConfigRecords {
+			if _, found := annotation(machine, record.Annotation); !found && record.Annotation != "" {
+				return false
+			}
+		}
+	}
+	return len(machines) > 0
+}
+
 // read returns the Machine's copy of a part of the control plane's spec. RKE2, for example, copies
 // serverConfig to an annotation of the Machine, and agentConfig to its bootstrap configuration.
 func (r Record) read(m Machine) (recorded Object, found bool) {

@@ -18,6 +18,8 @@ type State struct {
 	// MachinePool, BootstrapConfig and Cluster surround a pool. Cluster is the managed
 	// control plane if there is one, else the Cluster's infrastructure.
 	MachinePool, BootstrapConfig, Cluster Object
+	// Machines are the existing Machines of a control plane, as far as they are known.
+	Machines []Object
 }
 
 // normalize returns a copy of a state's spec in the form that the controller compares, so that an edit

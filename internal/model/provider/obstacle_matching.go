@@ -52,7 +52,7 @@ func (row *Obstacle) coversKinds(m *NewMachine) bool {
 
 // match checks a machine whose kinds the row covers.
 func (row *Obstacle) match(m *NewMachine) Match {
-	found := Match{Obstacle: row, Setting: row.Name, Likelihood: Absent}
+	found := Match{Obstacle: row, Setting: row.Name, Likelihood: Absent, machine: m}
 	if row.lacksInput(m) {
 		found.Likelihood = Undecided
 		return found
@@ -152,6 +152,9 @@ func (row *Obstacle) readsInfrastructure() bool {
 	}
 	if row.Before != nil { // The row is about an edit.
 		return false // it compares only the old and the new bootstrap configuration
+	}
+	if row.OnReplacement {
+		return false // the kind of the template only shows the provider
 	}
 	isForCertainProviders := len(row.Infrastructure) > 0
 	return isForCertainProviders && row.When != nil // the CEL expression may read their objects

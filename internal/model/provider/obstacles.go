@@ -2,6 +2,7 @@ package provider
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"sync"
 
@@ -26,6 +27,7 @@ const CannotJoin = "rollout/cannot-join"
 // When, Before and Certain are CEL expressions with optional fields (self.?a.orValue(b)) and:
 //
 //	self            the bootstrap configuration
+//	newSelf         in Before, the bootstrap configuration after the change
 //	infrastructure  the spec of the machine template
 //	name            the name of that template
 //	cluster.spec    that of the managed control plane, or else of the Cluster's infrastructure
@@ -61,6 +63,9 @@ type Obstacle struct {
 	When *Condition `json:"when"`
 	// Before must hold for the machines that the pool had before the change.
 	Before *Condition `json:"before"`
+	// OnReplacement is true for a setting that harms only when existing machines are replaced. It is reported with
+	// each such rollout, even if the pool has had the setting all along. Such a row cannot read infrastructure.
+	OnReplacement bool `json:"onReplacement"`
 
 	// Certain is the condition under which nothing can compensate for the setting. Only then can a
 	// finding be an error. A row with Flags is never certain for a machine with arguments that cannot be read.
@@ -112,6 +117,8 @@ type Match struct {
 
 	// flag is the entry of Flags that matched, if any.
 	flag string
+	// machine is the one that was checked.
+	machine *NewMachine
 }
 
 // FillInFlag puts the name of the flag into Because or Remedy.
@@ -122,6 +129,8 @@ func (m Match) MatchesOldMachine(old *NewMachine) bool {
 	if m.Before == nil {
 		return true
 	}
-	holds, _ := m.Before.evaluateWith(old.celVariables(kubeflags.Argument{Name: m.flag}))
+	vars := maps.Clone(old.celVariables(kubeflags.Argument{Name: m.flag}))
+	vars["newSelf"] = clone(m.machine.bootstrapConfig())
+	holds, _ := m.Before.evaluateWith(vars)
 	return holds
 }

@@ -465,3 +465,37 @@
   flags: [client-ca-file, encryption-provider-config, etcd-servers, service-account-key-file, service-account-signing-key-file,
     tls-cert-file, tls-private-key-file]
   source: https://github.com/siderolabs/talos/blob/main/internal/app/machined/pkg/controllers/k8s/control_plane_final.go
+
+# Replacing the machines of a control plane
+
+# The provider deletes the floating IP with the machine that has it, unless the spec names the address.
+- name: apiServerLoadBalancer
+  owner: ["*ControlPlane"]
+  infrastructure: [OpenStackMachineTemplate]
+  onReplacement: true
+  when: >-
+    cel.bind(spec, cluster.spec,
+      !spec.?apiServer.managedLoadBalancer.or(spec.?apiServerLoadBalancer).optMap(b, b.?enabled.orValue(true)).orValue(false)
+      && spec.?apiServer.enableFloatingIP.orValue(true) && !spec.?disableAPIServerFloatingIP.orValue(false)
+      && spec.?enableExternalNetwork.orValue(true) && !spec.?disableExternalNetwork.orValue(false)
+      && spec.?apiServer.floatingIP.or(spec.?apiServerFloatingIP).orValue("") == "")
+  because: the OpenStackCluster has no load balancer, so the API's address is a floating IP, which the provider deletes with the old machine
+  remedy: undo the edit, or first make sure that you can allocate the same floating IP again; the provider does not let you add a load balancer to an existing cluster
+  source: https://github.com/kubernetes-sigs/cluster-api-provider-openstack/blob/e52de58ab/controllers/openstackmachine_controller.go
+
+- name: talosVersion
+  bootstrap: [TalosControlPlane]
+  field: talosVersion
+  onReplacement: true
+  before: self.generateType != "none" && minor(self.talosVersion) < minor(newSelf.talosVersion)
+  because: a higher talosVersion generates another configuration, which has cost clusters the key of etcd's encrypted Secrets
+  remedy: keep the talosVersion with which the cluster was created, and upgrade Talos through the machine image
+  source: https://github.com/siderolabs/cluster-api-bootstrap-provider-talos/issues/170
+
+- name: empty list
+  bootstrap: [TalosControlPlane]
+  onReplacement: true
+  when: '["configPatches", "strategicPatches"].exists(name, name in self && self[name] == [])'
+  because: if the API server stores an empty configPatches or strategicPatches, no new Machine matches it, and the provider replaces the machines without end
+  remedy: omit the empty list
+  source: https://github.com/siderolabs/cluster-api-control-plane-provider-talos/blob/97b33e7/controllers/controlplane.go

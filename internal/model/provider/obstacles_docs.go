@@ -38,6 +38,10 @@ func (row *Obstacle) scope() string {
 		parts = append(parts, "Kubernetes "+formatRanges(row.Kubernetes))
 	}
 
+	if row.OnReplacement {
+		parts = append(parts, "only when machines are replaced")
+	}
+
 	if len(parts) == 0 {
 		return "all"
 	}

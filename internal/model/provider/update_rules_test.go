@@ -68,6 +68,11 @@ var updateRules = map[string][]string{
 	"IBMPowerVSCluster v1beta2":         {"doubted loadBalancers: [{name: a, " + listener + "}]"},
 	"IBMPowerVSClusterTemplate v1beta3": {"refused zone: <a|b>"},
 	"IBMPowerVSMachineTemplate v1beta3": {"accepted memoryGiB: <4|8>"},
+	"IBMPowerVSClusterTemplate v1beta2": {
+		"refused zone: <a|b>", "doubted network: {regex: <a|b>}", "doubted vpcSubnets: [{name: <a|b>}]", "doubted dhcpServer: {id: <a|b>}",
+		"refused dhcpServer: {cidr: <a|b>}", "doubted network: {id: a}, dhcpServer: {cidr: <a|b>}",
+		"refused vpcSecurityGroups: [{name: a, tags: [<a|b>]}]", "doubted vpcSecurityGroups: [{id: a, tags: [<a|b>]}]",
+	},
 	"IBMVPCMachineTemplate v1beta2": {
 		"refused additionalVolumes: [{sizeGiB: <10|20>}]", "accepted additionalVolumes: [<|{sizeGiB: 20},> {sizeGiB: 10}]",
 		"accepted additionalVolumes: [{sizeGiB: 10, <|profile: general-purpose>}]", "accepted <additionalVolumes: [{sizeGiB: 10}]|>",
@@ -104,8 +109,9 @@ var updateRules = map[string][]string{
 	"AzureMachinePoolMachine v1beta1": {"refused providerID: <a|b>", "accepted providerID: <''|a>"},
 
 	"DevClusterTemplate v1beta2": {
+		"accepted backend: {docker: {failureDomains: [{name: a, <|controlPlane: false>}]}}",
+		"refused backend: {docker: {failureDomains: [{name: a, <|controlPlane: true>}]}}",
 		"refused backend: {<docker|inMemory>: {}}", "doubted <|controlPlaneEndpoint: {port: 6443}>",
-		"refused backend: {docker: {failureDomains: [{name: a, <|controlPlane: false>}]}}",
 	},
 	"DevMachine v1beta2": {"refused backend: {docker: {<|customImage: a>}}", "accepted backend: {<docker: {customImage: a}|inMemory: {}>}"},
 }

@@ -3,7 +3,10 @@ package provider
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Verdict is what a change does to existing machines.
@@ -32,6 +35,19 @@ func (v Verdict) Covers(other Verdict) bool {
 	})
 }
 
+// EditedAnnotations lists the keys of the annotations that are among the changes.
+func (v Verdict) EditedAnnotations() []string {
+	return lists.FilterMap(v.Changes, func(c Change) (string, bool) { return strings.CutPrefix(c.Path, "spec."+annotationsField+".") })
+}
+
+// SharedAdvice returns the advice that settles all changes, or "" if they have none in common.
+func (v Verdict) SharedAdvice() string {
+	if len(v.Changes) == 0 || slices.ContainsFunc(v.Changes, func(c Change) bool { return c.Advice != v.Changes[0].Advice }) {
+		return ""
+	}
+	return v.Changes[0].Advice
+}
+
 // Change is a changed field that affects machines, or may.
 type Change struct {
 	Path string
@@ -39,6 +55,8 @@ type Change struct {
 	From, To any
 	Effect   Effect
 	Topic    Topic
+	// Advice says how to settle an unknown effect. It is empty if the description has none.
+	Advice string
 }
 
 // IgnoredEdit is a changed field that the provider accepts, but does not apply to existing machines.

@@ -70,12 +70,17 @@ type Dependencies struct {
 func NewDependencies(objects []*model.Object) *Dependencies {
 	d := &Dependencies{map[model.Reference][]model.Reference{}, map[model.Reference][]model.Reference{}}
 	for _, o := range objects {
-		for _, to := range References(o) {
-			d.uses[o.Reference()] = append(d.uses[o.Reference()], to)
-			d.usedBy[to] = append(d.usedBy[to], o.Reference())
-		}
+		d.Add(o.Reference(), References(o)...)
 	}
 	return d
+}
+
+// Add records that an object depends on others.
+func (d *Dependencies) Add(user model.Reference, used ...model.Reference) {
+	for _, to := range used {
+		d.uses[user] = append(d.uses[user], to)
+		d.usedBy[to] = append(d.usedBy[to], user)
+	}
 }
 
 // Used returns the objects and everything that they depend on.

@@ -17,6 +17,11 @@ func (m *assessment) poolDependencies(p *pool) []model.Reference {
 	if p.old != nil {
 		refs = appendReferences(refs, p.old, TemplateRefs()...)
 	}
+	if p.Kind == MachinePoolKind.Kind {
+		for _, e := range m.userDataEdits(p.new) {
+			refs = append(refs, e.source.Reference())
+		}
+	}
 	for _, store := range []*objectStore{m.newStore, m.oldStore} {
 		cluster := store.find(ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {

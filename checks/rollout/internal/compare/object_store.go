@@ -19,10 +19,12 @@ type objectStore struct {
 	// blueprints caches the ClusterClasses. A missing class is cached as nil.
 	blueprints      map[className]*blueprint
 	blueprintsMutex sync.Mutex
+	// secretSources caches sourceIndex. Only standalone pools use it, which are evaluated one by one.
+	secretSources map[*model.Snapshot]map[model.Reference][]*model.Object
 }
 
 func newObjectStore(layers ...*model.Snapshot) *objectStore {
-	return &objectStore{layers: layers, blueprints: map[className]*blueprint{}}
+	return &objectStore{layers: layers, blueprints: map[className]*blueprint{}, secretSources: map[*model.Snapshot]map[model.Reference][]*model.Object{}}
 }
 
 func (store *objectStore) withOverride(o *model.Object, data engine.Object) *objectStore {

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // providerChange is a change to a pool whose controller is not compiled in, such as an RKE2ControlPlane,
@@ -40,7 +41,9 @@ func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 		if len(causes) > 0 {
 			field = causes[0].Path
 		}
-		result = result.inDoubt(unknownEffectNote(p.title(), c.description.Name, field))
+		note := unknownEffectNote(p.title(), c.description.Name, field)
+		note.How = cmp.Or(prediction.SharedAdvice(), note.How)
+		result = result.inDoubt(note)
 	case prediction.Rolls():
 		result = replaces(strategyOf(prediction), causes)
 	}
@@ -75,21 +78,27 @@ func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) 
 func (m *assessment) providerCauses(p *pool, c *providerChange, prediction provider.Verdict) []Cause {
 	var decisive, all []Cause
 	for _, object := range c.tracked {
-		from := object.old.Get("spec")
-		to := object.new.Get("spec")
-		edits, _ := findEdits(from, to) // both objects were decoded before
-		for i, e := range edits {
+		causeOf := func(e edit) Cause {
 			cause := object.cause(e)
 			if object.new != p.new { // It is not the pool itself.
 				cause.Via = []string{object.new.Kind + " " + object.new.Namespace + "/" + object.new.Name}
 			}
-			all = append(all, cause)
+			return cause
+		}
+		from := object.old.Get("spec")
+		to := object.new.Get("spec")
+		edits, _ := findEdits(from, to) // both objects were decoded before
+		for i, e := range edits {
+			all = append(all, causeOf(e))
 
 			specWithoutEdit, _ := withoutEdit(from, to, i)
 			allChangesRemain := m.predictWithSpec(c, object, specWithoutEdit).Covers(prediction)
 			if !allChangesRemain {
-				decisive = append(decisive, cause)
+				decisive = append(decisive, causeOf(e))
 			}
+		}
+		if object.new.Kind == c.description.Name {
+			decisive = append(decisive, lists.Map(object.annotationEdits(prediction.EditedAnnotations()), causeOf)...)
 		}
 	}
 
@@ -97,6 +106,17 @@ func (m *assessment) providerCauses(p *pool, c *providerChange, prediction provi
 		return all
 	}
 	return decisive
+}
+
+// annotationEdits returns the edits of the annotations with the given keys.
+func (o trackedObject) annotationEdits(keys []string) []edit {
+	return lists.Map(keys, func(key string) edit {
+		e := edit{old: o.old.Get("metadata", "annotations", key), new: o.new.Get("metadata", "annotations", key), at: o.new.Get("metadata")}
+		if e.new.Present() {
+			e.at = e.new
+		}
+		return e
+	})
 }
 
 // predictWithSpec predicts the change as if one of its objects had another spec. It swaps that spec into c.new

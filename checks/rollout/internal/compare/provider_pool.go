@@ -43,7 +43,7 @@ func (m *assessment) compareMachinePool(p *pool) outcome {
 	if imageUnknown {
 		c.description = genericMachinePool() // the provider's rules would treat the missing object as empty
 	}
-	result := m.compareWithProvider(p, c)
+	result := m.withUserDataEdits(m.compareWithProvider(p, c), p)
 
 	p.infrastructure = infra
 	changesVersion := versionsDiffer(c.old.MachinePool, c.new.MachinePool)

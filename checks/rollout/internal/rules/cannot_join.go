@@ -17,7 +17,8 @@ var cannotJoin = Rule{Meta: model.Meta{
 		"Some settings always fail, for example an EKSConfig on Amazon Linux 2023, a CIS profile that RKE2 no longer has, or two flags that exclude each other. " +
 		"Such a setting is an error if your change introduces it, and otherwise a warning. " +
 		"Other settings normally fail, and work only with a custom image, a script or a particular release of a provider. Examples are Flatcar without Ignition, JSON patches for Talos v1.12, and a file that is not mounted into kube-apiserver. " +
-		"The rule warns about a setting that normally fails, unless the pool already had that setting before your change.",
+		"The rule warns about a setting that normally fails, unless the pool already had that setting before your change. " +
+		"It also warns about a setting that does harm only when machines are replaced, such as an OpenStack control plane without a load balancer.",
 	Fix:    "Remove the setting, or replace it with one that the image and the bootstrap provider support. If your image or scripts make the setting work, suppress the finding.",
 	Source: "docs/providers.md lists each setting with its source",
 	Fails:  sample.Update(exampleOnAmazonLinux2023("EKSConfigTemplate"), exampleOnAmazonLinux2023("NodeadmConfigTemplate")),
@@ -57,6 +58,10 @@ func checkJoinObstacles(change *compare.Change, out *model.Sink) {
 func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMachine) (_ model.Severity, report bool) {
 	if !match.MatchesOldMachine(old) {
 		return "", false // some obstacles apply only to a change from certain old settings
+	}
+
+	if match.OnReplacement {
+		return model.Warning, p.Rolls == compare.Yes && p.How == compare.Replace
 	}
 
 	before := match.LikelihoodFor(old)
@@ -99,6 +104,9 @@ func obstacleFinding(p compare.Pool, step upgradeStep, severity model.Severity, 
 // obstacleOutcome returns the start of the message, which says what fails.
 func obstacleOutcome(p compare.Pool, step upgradeStep, match provider.Match) string {
 	spec := step.machine
+	if match.OnReplacement {
+		return "replacing the machines of " + p.Title() + " may break the cluster"
+	}
 	if match.FailingStage == provider.Init { // the setting breaks kubeadm init instead of joining
 		return "a new cluster with " + p.Title() + " at " + spec.Version.String() + " may not come up"
 	}

@@ -16,7 +16,7 @@ var editIgnored = Rule{Meta: model.Meta{
 	Title: "An edit is accepted, but does not reach the existing nodes",
 	Why: "The infrastructure provider reads some fields of a MachinePool's infrastructure object only when it creates the pool or an instance. " +
 		"If you edit such a field, no instance is replaced, so the manifest shows an instance type or a disk that the nodes do not have. " +
-		"Likewise, a machine gets the Secrets and ConfigMaps of its bootstrap configuration only when it is created.",
+		"Likewise, a machine gets the Secrets and ConfigMaps of its bootstrap configuration only when it is created, except in an EKS node group with a launch template.",
 	Fix:    "Create a new pool with the new setting, and remove the old pool when the new nodes are ready. For some fields, you can instead combine the edit with another edit that replaces the instances, such as a new image.",
 	Source: "the controllers of Cluster API's providers; see docs/providers.md",
 	Fails:  sample.Update([]string{exampleSizedNodeGroup("m6i.2xlarge", "6")}, []string{exampleSizedNodeGroup("m6i.large", "6")}),

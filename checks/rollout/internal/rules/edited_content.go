@@ -36,7 +36,7 @@ func reportEditedContent(change *compare.Change, out *model.Sink) {
 	untouchedPools := change.OtherPools(func(namespace string) bool { return hasEdits[namespace] })
 	for _, pools := range []iter.Seq[compare.Pool]{change.AffectedPools(), untouchedPools} {
 		for p := range pools {
-			if p.Rolls == compare.Yes || p.IsCreated() {
+			if p.Rolls == compare.Yes || p.IsCreated() || change.FollowsBootstrapConfig(p.Object) {
 				continue
 			}
 			for _, ref := range referencesOf(p.After()) {

@@ -165,7 +165,9 @@ kinds:
   - *eksGroup
   - effect: replace
     fields: [BootstrapConfig]
-    note: New user data creates a new version of the launch template.
+    note: >-
+      New user data creates a new version of the launch template. That includes an edit of the Secret that
+      `bootstrap.dataSecretName` names, or of one from which the bootstrap configuration takes a file.
   - *notCompared
   - effect: none
     fields: [instanceType]
@@ -389,6 +391,8 @@ kinds:
     always: ["*"]
     onceSet: [instanceMetadataOptions]
     defaulted: [hostAffinity, ignition.version, ignition.storageType]
+    # Releases that store v1beta2 drop these fields of v1beta1.
+    mutableFields: [failureDomain, subnet.arn, additionalSecurityGroups.*.arn]
     pointers:
       v1beta2: [providerID, instanceID, ami.id, additionalTags, additionalTags.*, publicIP, elasticIpPool, elasticIpPool.publicIpv4Pool,
         additionalSecurityGroups.*.id, subnet, subnet.id, securityGroupOverrides, securityGroupOverrides.*, sshKeyName,

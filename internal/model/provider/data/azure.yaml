@@ -22,13 +22,27 @@ kinds:
   versions: [v1beta1]
   image: template.image
   quantities: [template.spotVMOptions.maxPrice]
+  annotations: [windowsServerVersion]
   effects:
   - effect: none
-    fields: [MachinePool.version]
+    fields: [MachinePool.version, Annotations.windowsServerVersion]
     when: has(self.?template.image)
     note: This row applies only if `template.image` is set.
+  - effect: none
+    fields: [Annotations.windowsServerVersion]
+    when: self.?template.osDisk.osType.orValue("") != "Windows"
+    note: This row applies unless `template.osDisk.osType` is `Windows`.
+  - effect: unknown
+    fields: [Annotations.windowsServerVersion]
+    when: has(self.Annotations) != has(oldSelf.Annotations)
+    note: This row applies only if you add or remove the annotation, because its default depends on the provider's release.
+    advice: compare the annotation with the year in the AzureMachinePool's status.image; another year replaces the instances
   - effect: replace
-    fields: [MachinePool.version, template.image]
+    fields: [MachinePool.version, template.image, Annotations.windowsServerVersion]
+  - effect: unknown
+    fields: [template.osDisk.osType]
+    when: '!has(self.?template.image) && [self, oldSelf].exists(s, s.?template.osDisk.osType.orValue("") == "Windows")'
+    note: This row applies only if `template.image` is not set. The provider then selects another image, which Azure may refuse.
   - effect: replace
     fields: [template.vmSize]
     when: '!(string(self.?strategy.rollingUpdate.maxSurge.orValue(1)) in ["0", "0%"])'

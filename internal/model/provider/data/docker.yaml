@@ -57,6 +57,7 @@ kinds:
 - kind: DockerClusterTemplate
   group: infrastructure
   role: template
+  defaults: {failureDomains.*.controlPlane: false}
   immutable:
     always: ["*"]
     defaulted: [controlPlaneEndpoint.port]
@@ -64,12 +65,12 @@ kinds:
 - kind: DevClusterTemplate
   group: infrastructure
   role: template
+  defaults: {backend.docker.failureDomains.*.controlPlane: false}
   immutable:
     always: ["*"]
     defaulted: [controlPlaneEndpoint.port]
     pointers:
-      v1beta2: [backend.inMemory, backend.docker.failureDomains.*.controlPlane, backend.docker.failureDomains.*.attributes.*,
-        backend.docker.loadBalancer.customHAProxyConfigTemplateRef]
+      v1beta2: [backend.inMemory, backend.docker.failureDomains.*.attributes.*, backend.docker.loadBalancer.customHAProxyConfigTemplateRef]
 
 - kind: DevMachine
   group: infrastructure

@@ -46,6 +46,25 @@ kinds:
     templateMetadata: true
     # The CRD of v1beta2 has these defaults, and that of v1beta3 has none.
     defaulted: [dhcpServer.dnsServer, dhcpServer.snat, ignition.version, loadBalancers.*.public]
+    # Releases that store v1beta3 drop these fields of v1beta2. They keep the ID of a load balancer only if it lacks
+    # the field public, which the CRD fills in.
+    mutableFields: [dhcpServer.id, loadBalancers.*.id, network.regex, resourceGroup.regex, serviceInstance.regex, vpcSubnets]
+    mutableWhen:
+    - field: dhcpServer
+      when: self.?network.id.orValue("") != "" || self.?network.name.orValue("") != ""
+      message: if `network` has an ID or a name
+    - field: serviceInstance.id
+      when: self.serviceInstanceID != ""
+      message: if `serviceInstanceID` is set
+    - field: transitGateway.globalRouting
+      when: self.transitGateway.id != ""
+      message: if the gateway has an ID
+    - field: vpcSecurityGroups.*.rules
+      when: &existingGroup self.vpcSecurityGroups.exists(group, has(group.id))
+      message: in a security group that has an ID
+    - field: vpcSecurityGroups.*.tags
+      when: *existingGroup
+      message: in a security group that has an ID
 
 - kind: IBMVPCMachineTemplate
   group: infrastructure

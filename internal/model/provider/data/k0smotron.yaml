@@ -4,6 +4,7 @@ sources:
   revision: 3897bbe6
   files: [internal/controller/controlplane, internal/controller/bootstrap, api/controlplane/v1beta2]
   compared: [K0sControlPlane, K0smotronControlPlane, K0sWorkerConfigTemplate]
+  comparedEffects: [K0sControlPlane]
 - {repository: k0sproject/k0s, revision: dff90cee9a, files: [pkg/component/controller, pkg/component/worker/kubelet.go]}
 kinds:
 - kind: K0sControlPlane
@@ -30,7 +31,9 @@ kinds:
     k0sConfigSpec.tunneling.tunnelingNodePort: 31443
   formats: {version: version}
   versionSuffix: +k0s.0
-  nullable: [k0sConfigSpec.secretMetadata, k0sConfigSpec.secretMetadata.*.*]
+  nullable: [k0sConfigSpec.secretMetadata, k0sConfigSpec.secretMetadata.*.*, k0sConfigSpec.provisioner.customUserDataRef,
+    k0sConfigSpec.files.*.contentFrom]
+  keepsEmptyLists: [k0sConfigSpec.args, k0sConfigSpec.files, k0sConfigSpec.preK0sCommands, k0sConfigSpec.postK0sCommands]
   sensitive: [args, downloadURL]
   effects:
   - effect: inPlace
@@ -39,6 +42,15 @@ kinds:
     note: >-
       This row applies only with `updateStrategy: InPlace`. k0s restarts on each machine, and control plane nodes that
       are also workers are drained.
+  - effect: unknown
+    fields: [k0sConfigSpec.k0s.spec.api, k0sConfigSpec.k0s.spec.storage]
+    when: '!recorded'
+    note: >-
+      The provider replaces the Machines that a release before v1.10.0 created. This row applies unless the base has the
+      control plane's Machines, and each has the annotation `k0s.controlplane.cluster.x-k8s.io/k0s-config`.
+    advice: >-
+      check that each Machine of the control plane has the annotation k0s.controlplane.cluster.x-k8s.io/k0s-config, because
+      k0smotron replaces those that lack it
   - effect: none
     fields: [k0sConfigSpec.k0s]
     note: >-

@@ -22,6 +22,7 @@ kinds:
     kthreesConfigSpec.serverConfig.disableCloudController: true
     kthreesConfigSpec.serverConfig.cloudProviderName: external
   nullable: [kthreesConfigSpec.serverConfig.cloudProviderName]
+  keepsEmptyLists: [kthreesConfigSpec]
   effects:
   - effect: none
     fields: [kthreesConfigSpec.version, remediationStrategy]

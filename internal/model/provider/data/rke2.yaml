@@ -4,6 +4,7 @@ sources:
   revision: c8a3286
   files: [pkg/rke2/control_plane.go, pkg/rke2/machine_filters.go, pkg/rke2/config.go, controlplane/api/v1beta2]
   compared: [RKE2ConfigTemplate, RKE2ControlPlane, RKE2ControlPlaneTemplate]
+  comparedEffects: [RKE2ControlPlane]
 - {repository: rancher/rke2, revision: 6ce1a8019, files: [pkg/executor/staticpod, pkg/logging, pkg/cli/cmds/root.go]}
 kinds:
 - kind: RKE2ControlPlane
@@ -21,7 +22,10 @@ kinds:
     privateRegistriesConfig.*.*, privateRegistriesConfig.mirrors.*.rewrite.*, serverConfig.secretsEncryption,
     serverConfig.kubeAPIServer, serverConfig.kubeControllerManager, serverConfig.kubeScheduler,
     serverConfig.cloudControllerManager, serverConfig.etcd.customConfig, serverConfig.etcd.customConfig.*.*,
-    serverConfig.etcd.backupConfig.disableAutomaticSnapshots]
+    serverConfig.etcd.backupConfig.disableAutomaticSnapshots, serverConfig.etcd.backupConfig.s3.endpointCAsecret,
+    serverConfig.etcd.backupConfig.s3.s3CredentialSecret, serverConfig.auditPolicySecret, serverConfig.cloudProviderConfigMap,
+    serverConfig.externalDatastoreSecret, serverConfig.secretsEncryption.encryptionKeySecret, agentConfig.resolvConf,
+    agentConfig.imageCredentialProviderConfigMap, files.*.contentFrom]
   sensitive: [extraArgs, extraEnv]
   effects:
   - effect: replace

@@ -3,6 +3,7 @@ sources:
 - repository: siderolabs/cluster-api-control-plane-provider-talos
   revision: 97b33e7
   files: [controllers/controlplane.go, api/v1alpha3/taloscontrolplane_webhook.go]
+  comparedEffects: [TalosControlPlane]
 - repository: siderolabs/cluster-api-bootstrap-provider-talos
   revision: e21a01e
   files: [api/v1beta1, controllers/talosconfig_controller.go]
@@ -16,6 +17,7 @@ kinds:
   moved:
   - {from: infrastructureTemplate, to: machineTemplate.spec.infrastructureRef}
   formats: {version: version, controlPlaneConfig.controlplane.configPatches.*.value: json}
+  keepsEmptyLists: [controlPlaneConfig.controlplane]
   sensitive: [configPatches, strategicPatches, data]
   effects:
   - effect: replace

@@ -23,8 +23,8 @@ kinds:
   immutable:
     always: ["*"]
     defaulted: [powerOffMode]
-    # Releases that store v1beta2 drop this field of v1beta1.
-    mutableFields: [failureDomain]
+    # Releases that store v1beta2 drop these fields of v1beta1.
+    mutableFields: [failureDomain, network.preferredAPIServerCidr]
     exceptWhen:
     - field: resources
       when: >-
@@ -50,6 +50,8 @@ kinds:
   immutable:
     always: ["*"]
     defaulted: [powerOffMode]
+    # Releases that store v1beta2 drop this field of v1beta1.
+    mutableFields: [failureDomain]
   note: &supervisor This is the kind that the provider uses in vSphere Supervisor mode.
 
 - kind: VSphereCluster
@@ -92,6 +94,7 @@ kinds:
   immutable:
     always: ["*"]
     except: [providerID, failureDomain, powerOffMode, guestSoftPowerOffTimeout, guestSoftPowerOffTimeoutSeconds, network.devices]
+    mutableFields: [network.preferredAPIServerCidr]
 
 - kind: VSphereVM
   group: infrastructure
@@ -103,6 +106,7 @@ kinds:
     onceSet: [biosUUID]
     filledIn: [biosUUID]
     except: [bootstrapRef, thumbprint, powerOffMode, guestSoftPowerOffTimeout, guestSoftPowerOffTimeoutSeconds, network.devices]
+    mutableFields: [network.preferredAPIServerCidr]
 
 - kind: VSphereFailureDomain
   group: infrastructure

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // manifestCollector decides what the approval of one pool covers. It starts at the pool's manifest, and
@@ -70,10 +71,26 @@ func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 		inputDigests: written.Tokens, supplements: written.HiddenInputs,
 	}
 	pick(e)
+	e.supplements = slices.Concat(e.supplements, s.editedProviderAnnotations(o))
 	s.excerpts = append(s.excerpts, e)
 	for _, providerRef := range e.providerRefs {
 		s.include(providerRef, func(e *excerpt) { e.addFieldsExcept("spec", e.object.Get("spec"), scaling...) })
 	}
+}
+
+// editedProviderAnnotations covers the annotations that a provider reads like fields of the spec, such as the one
+// that selects the Windows image of an AzureMachinePool.
+func (s *manifestCollector) editedProviderAnnotations(o *model.Object) []Supplement {
+	description, isDescribed := provider.Lookup(o.Group(), o.Kind)
+	old := getObject(s.base, o.Reference())
+	if !isDescribed || old == nil {
+		return nil
+	}
+	return lists.FilterMap(description.Annotations, func(key string) (Supplement, bool) {
+		before, _ := old.Annotation(key)
+		after, _ := o.Annotation(key)
+		return Supplement{Name: "the annotation " + key + " of " + o.Kind + " " + o.Name, Digest: after, Changed: true}, before != after
+	})
 }
 
 // find returns an object as it will be after the change.

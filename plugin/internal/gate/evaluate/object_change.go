@@ -70,7 +70,7 @@ func (c *objectChange) editsOnlyIgnoredMetadata() bool {
 	if c.action != updated || c.hiddenChange != "" {
 		return false
 	}
-	return !slices.ContainsFunc(c.fields, c.mayHaveEffect)
+	return !slices.ContainsFunc(c.fields, c.mayHaveEffect) && !slices.ContainsFunc(c.fields, c.isProviderAnnotation)
 }
 
 // action is what happens to an object.

@@ -60,6 +60,14 @@ func infrastructurePoolRolls(old, changed *model.Object) bool {
 	return len(provider.MachinePool(old.Group(), old.Kind).Compare(before, after, time.Time{}).Changes) > 0
 }
 
+// isProviderAnnotation reports whether a field is an annotation that the provider reads like a field of the spec.
+func (c *objectChange) isProviderAnnotation(f field) bool {
+	description, isDescribed := provider.Lookup(c.object().Group(), c.object().Kind)
+	return isDescribed && slices.ContainsFunc(description.Annotations, func(key string) bool {
+		return slices.Equal(f.path, []string{"metadata", "annotations", key})
+	})
+}
+
 // providerClusterChange looks up the edited fields of an infrastructure cluster, such as an AWSCluster, or of
 // a hosted control plane in what is known about its provider. Unknown fields are listed as Unclassified.
 // The result is empty for other objects.
