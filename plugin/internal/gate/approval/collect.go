@@ -8,8 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // manifestCollector decides what the approval of one pool covers. It starts at the pool's manifest, and
@@ -70,10 +72,26 @@ func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 		inputDigests: written.Tokens, supplements: written.HiddenInputs,
 	}
 	pick(e)
+	e.supplements = slices.Concat(e.supplements, s.editedProviderAnnotations(o))
 	s.excerpts = append(s.excerpts, e)
 	for _, providerRef := range e.providerRefs {
 		s.include(providerRef, func(e *excerpt) { e.addFieldsExcept("spec", e.object.Get("spec"), scaling...) })
 	}
+}
+
+// editedProviderAnnotations covers the annotations that a provider reads like fields of the spec, such as the one
+// that selects the Windows image of an AzureMachinePool.
+func (s *manifestCollector) editedProviderAnnotations(o *model.Object) []Supplement {
+	description, isDescribed := provider.Lookup(o.Group(), o.Kind)
+	old := getObject(s.base, o.Reference())
+	if !isDescribed || old == nil {
+		return nil
+	}
+	return lists.FilterMap(description.Annotations, func(key string) (Supplement, bool) {
+		before, _ := old.Annotation(key)
+		after, _ := o.Annotation(key)
+		return Supplement{Name: "the annotation " + key + " of " + o.Kind + " " + o.Name, Digest: after, Changed: true}, before != after
+	})
 }
 
 // find returns an object as it will be after the change.
@@ -120,6 +138,9 @@ func (s *manifestCollector) includeStandalonePool(ref model.Reference, pool roll
 		e.addFieldsExcept("spec", e.object.Get("spec"), standaloneInPlaceFields...)
 		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
 	})
+	if len(s.excerpts) > 0 && s.base != nil { // Without a base, nothing is edited.
+		s.excerpts[0].supplements = append(s.excerpts[0].supplements, editedUserData(pool)...)
+	}
 	if !strings.HasSuffix(pool.Kind, "MachinePool") {
 		return
 	}
@@ -131,6 +152,17 @@ func (s *manifestCollector) includeStandalonePool(ref model.Reference, pool roll
 		}
 	})
 	s.includeHostedControlPlane(pool)
+}
+
+// editedUserData names the Secrets whose edit rolls a pool, so that an approval of its unchanged manifests does not
+// cover that. It records nothing of their values, since even a digest could reveal one.
+func editedUserData(pool rollout.Rollout) []Supplement {
+	editedObjects := lists.Distinct(lists.FlatMap(pool.Because, func(c rollout.Cause) []string { return c.Via }))
+	return lists.FilterMap(editedObjects, func(object string) (Supplement, bool) {
+		kind, _, _ := strings.Cut(object, " ") // The form is "Secret NAMESPACE/NAME".
+		holdsData := slices.ContainsFunc(kinds.SecretAndConfigMapKinds, func(gk model.GroupKind) bool { return gk.Kind == kind })
+		return Supplement{Name: "the user data in " + object, Digest: "edited", Changed: true}, holdsData
+	})
 }
 
 // includeHostedControlPlane adds a hosted control plane whose kind does not end in
