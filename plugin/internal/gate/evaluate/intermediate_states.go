@@ -181,15 +181,15 @@ func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
 
 func (intermediate intermediateVerdict) existsIn(mgmt management.Cluster) bool {
 	outcome := mgmt.OutcomeOfPool(intermediate.pool.Rollout)
-	if outcome == nil || !isSamePool(outcome.Entry, intermediate.entry) {
+	if outcome == nil || !isInSameCluster(outcome.Entry, intermediate.entry) {
 		return false
 	}
 	return len(outcome.Old) > 0 && mgmt.ShouldReport(outcome.Old[0])
 }
 
-// isSamePool reports whether two entries of one name are in one management cluster. A state that lacks a repeated pool
+// isInSameCluster reports whether two entries of one name are in one management cluster. A state that lacks a repeated pool
 // has other targets than the head, so a common definition in the base counts too.
-func isSamePool(a, b *target.Entry) bool {
+func isInSameCluster(a, b *target.Entry) bool {
 	return a.Target == b.Target || slices.ContainsFunc(a.RenderedInBase, func(old target.DeliveredObject) bool {
 		return slices.ContainsFunc(b.RenderedInBase, func(other target.DeliveredObject) bool {
 			return other.Unit.Unit == old.Unit.Unit && other.Object == old.Object
