@@ -69,9 +69,7 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 		return nil
 	}
 	hidden := lists.Filter(p.hiddenDefinitions(s, key), func(o *apply.Outcome) bool {
-		visible := s.outcomes[o.Reference]
-		isDeletedAnyway := visible != nil && mayBeDeleted(visible) && mayBeDeleted(o)
-		return (o.Changes() || len(o.OnlyFor) > 0) && !o.IsSpare && !isDeletedAnyway
+		return (o.Changes() || len(o.OnlyFor) > 0) && !o.IsSpare && !p.addsNothingTo(s.outcomes[o.Reference], o, key)
 	})
 	if len(hidden) == 0 {
 		return nil
@@ -90,8 +88,23 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 		case len(pools) == 0:
 			return false
 		}
-		return s.outcomes[o.Reference] == nil || usedByPools()[o.Reference] || losesData(o)
+		mayLoseDataOfPool := losesData(o) && slices.ContainsFunc(pools, func(pool model.Reference) bool { return pool.Namespace == o.Namespace })
+		return s.outcomes[o.Reference] == nil || usedByPools()[o.Reference] || mayLoseDataOfPool
 	})
+}
+
+// addsNothingTo reports whether the rules would learn nothing from a hidden definition that the visible one, which may
+// be nil, does not show: both are deleted, or another folder removes its copy or adds an equal one.
+func (p *partition) addsNothingTo(visible, hidden *apply.Outcome, key target.Key) bool {
+	switch {
+	case visible == nil:
+		return false
+	case mayBeDeleted(visible):
+		return mayBeDeleted(hidden)
+	case isMerged(visible), p.keys.scopeOf(hidden.Target) == key, hidden.Whole() == visible:
+		return false
+	}
+	return isRemoved(hidden) || len(hidden.Old) == 0 && slices.EqualFunc(hidden.Desired, visible.Desired, manifest.Equal)
 }
 
 // hiddenDefinitions lists the definitions that may apply in a scope, but that its rules do not read.

@@ -15,7 +15,7 @@ import (
 // another folder. It is rendered with the nearest one, which does not show an edit of the other. So:
 //
 //	The change edits only the other one     The release is rendered with that, and its pools get verdicts.
-//	It also edits the release, or a pool    One render cannot show both, so the release gets a gap.
+//	It also edits the release, or more      One render cannot show both, so the release gets a gap.
 
 // candidatesToRender lists the edited candidates that can take the place of the nearest definitions, because
 // that hides nothing else that the change does.
@@ -25,7 +25,7 @@ func (c *Change) candidatesToRender() (edits []render.CandidateEdit) {
 		ofUnit := c.candidateEdits(finder, u)
 		for _, sameName := range lists.GroupBy(ofUnit, func(e render.CandidateEdit) model.Reference { return e.Name }) {
 			e := sameName[0]
-			if e.CanRender() && (e.IsRemoval() || len(sameName) == 1 && c.changesOnlyCandidatesOf(u)) {
+			if e.CanRender() && (e.IsRemoval() || len(sameName) == 1 && c.changesOnlyCandidatesOf(u, ofUnit)) {
 				edits = append(edits, e)
 			}
 		}
@@ -33,11 +33,20 @@ func (c *Change) candidatesToRender() (edits []render.CandidateEdit) {
 	return edits
 }
 
-// changesOnlyCandidatesOf reports whether the change leaves alone the rendered inputs of a unit, and every object
-// that describes machines. Such an object may affect pools that only the nearest definitions produce.
-func (c *Change) changesOnlyCandidatesOf(u *target.Unit) bool {
-	describesMachines := func(o *apply.Outcome) bool { return o.Changes() && manifest.ContentOf(o.GroupKind).Has(machineContent) }
-	return !u.Changed() && u.PossibleInputsDigest == u.OtherSide.PossibleInputsDigest && !slices.ContainsFunc(c.outcomes, describesMachines)
+// changesOnlyCandidatesOf reports whether the change leaves alone the rendered inputs of a unit, and every other object
+// that may affect a pool. Such an object may affect pools that only the nearest definitions produce.
+func (c *Change) changesOnlyCandidatesOf(u *target.Unit, edits []render.CandidateEdit) bool {
+	readByUnits := sourcesAndValuesOfUnits(c.Units.Head)
+	mayAffectPools := func(o *apply.Outcome) bool {
+		if !o.Changes() || !mayAffectUnchangedUnits(o, readByUnits) {
+			return false
+		}
+		name := manifest.SecretOf(slices.Concat(o.RenderedInHead, o.RenderedInBase)[0].Object.Object)
+		return !slices.ContainsFunc(edits, func(e render.CandidateEdit) bool {
+			return e.Name.GroupKind == name.GroupKind && e.Name.Name == name.Name
+		})
+	}
+	return !u.Changed() && u.PossibleInputsDigest == u.OtherSide.PossibleInputsDigest && !slices.ContainsFunc(c.outcomes, mayAffectPools)
 }
 
 // candidateEdits lists the edits that the renders of a unit of the head do not show. It omits the removal of an

@@ -35,13 +35,13 @@ func (g *Graph) clusterSecretsByName(set *node) [][]providedObject {
 func hasOwnNamespace(p providedObject) bool { return p.Find("metadata", "namespace").Exists() }
 
 // isOfAnotherArgoCD reports whether a Secret belongs to another definition of the set, or of the set's root. One
-// Argo CD cannot have two objects of a name.
+// Argo CD cannot have two objects of a name. A nearer folder is no evidence, since that definition may be a saved copy.
 func (g *Graph) isOfAnotherArgoCD(secret providedObject, set *node, namesakes []*node) bool {
 	if root := secret.provider.topUnit; root != nil && root != set.topUnit && root.id == set.topUnit.id {
 		return true
 	}
-	rank := g.rankProvider(set, secret)
-	return slices.ContainsFunc(namesakes, func(other *node) bool { return g.rankProvider(other, secret) > rank })
+	rank := withoutDistance(g.rankProvider(set, secret))
+	return slices.ContainsFunc(namesakes, func(other *node) bool { return withoutDistance(g.rankProvider(other, secret)) > rank })
 }
 
 // applicationSetsByID indexes the ApplicationSets that have been found so far.

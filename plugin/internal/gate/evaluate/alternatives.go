@@ -170,9 +170,9 @@ func (s shownResults) hasHarm(p verdict.Pool, o *apply.Outcome) bool {
 	}
 	first := s.mgmt.Scope.Outcome(o.Reference)
 	switch changed := syncplan.LastManifest(o); {
-	case len(o.OnlyFor) > 0, own.How == rollout.Deleted:
+	case len(o.OnlyFor) > 0, changed == nil, own.How == rollout.Deleted:
 		return true
-	case first == nil: // The verdict was given without any definition.
+	case first == nil || syncplan.LastManifest(first) == nil: // The verdict was given without any definition.
 		return len(o.RenderedInHead) > 0 && len(editsIn(o, p)) == 0
 	case s.nodeContent[o.Reference]: // A verdict does not quote the data.
 		return haveSameData(changed, syncplan.LastManifest(first)) || len(o.Old) > 0 && haveSameData(changed, o.Old[0])

@@ -120,6 +120,10 @@ func TestACopyBesideWhatAControllerApplies(t *testing.T) {
 		chart := released(tunedNodePool+tuningWith("{{ .Values."+key+" }}"), "values: {"+key+": quiet}")
 		return regexp.MustCompile(`version: [\d.]+`).ReplaceAllString(chart, "version: "+version)
 	}
+	ignored := with(tuningWith("quiet"), "  namespace: fleet\n", "  namespace: fleet\n  annotations: {kustomize.toolkit.fluxcd.io/ssa: Ignore}\n")
+	ignoringUnits := func(first, second string) string {
+		return applied(first+nodePool) + file("flux/z.yaml", kustomization("z", "z", "")) + file("z/all.yaml", banner+second)
+	}
 	twoRoots := file("infra/app.yaml", application("namespaces", "namespaces", "")) + file("namespaces/all.yaml", banner) +
 		file("clusters/app.yaml", application("pools", "pools", "")) + file("pools/all.yaml", web)
 	handedOver := applied(web) + file("flux/more.yaml", kustomization("more", "more", "")) + file("more/all.yaml", banner+namespace)
@@ -141,6 +145,9 @@ func TestACopyBesideWhatAControllerApplies(t *testing.T) {
 			change:  sides{copied(tuningWith("quiet")) + renamedValue("argument", "1.0.0"), copied(tuningWith("quiet")) + renamedValue("kernel", "1.0.1")},
 			blocked: notKnown, says: "NodePool nodes: rolls unknown",
 		},
+		"may follow a definition that Flux ignores": {
+			change: sides{ignoringUnits("", ""), with(ignoringUnits(ignored, tuningWith("debug")), nodePool, tunedNodePool)}, blocked: "rollout/not-",
+		},
 		"may be removed": {change: removing(applied(tuned), copied(tuningWith("debug")))},
 		"may save the old pool": {
 			change:  sides{synced(web, ""), synced(with(web, "image-1", "image-2"), "") + file("archive/web.yaml", web)},
@@ -159,6 +166,7 @@ func TestFurtherDefinitionsOfOtherKinds(t *testing.T) {
 			"spec: {template: {spec: {containers: [{name: operator, image: 'example.com/hypershift-operator:"+version+"'}]}}}"))
 	}
 	pools := file("pools/all.yaml", nodePool) + operator("operators/prod", "v0.1.75")
+	withTemplate := func(folder string) string { return file(folder+"/all.yaml", web+webImage) }
 	infra := func(folder string) string {
 		return file("clusters/"+folder+"/pool.yaml", machinePool) + file("instances/"+folder+"/all.yaml", instances)
 	}
@@ -174,6 +182,7 @@ func TestFurtherDefinitionsOfOtherKinds(t *testing.T) {
 		"the instances of a pool lie in a folder of their own": {
 			change: replacing(infra("prod")+infra("test"), "m5.large", "m5.xlarge"), blocked: ifApplied, says: "MachinePool spot: rolls unknown..., 5 machines",
 		},
+		"a folder of templates gains an equal copy": {change: adding(withTemplate("prod")+withTemplate("test"), file("dev/all.yaml", webImage))},
 		"a pool leaves one of two folders": {
 			change: removing(file("prod/old/pool.yaml", nodePool), file("prod/pool.yaml", nodePool)), blocked: notKnown,
 		},
@@ -186,9 +195,11 @@ func TestDefinitionsBeyondTheLimitAreUnknown(t *testing.T) {
 	for i := range pipeline.MaxAlternatives + 2 {
 		sites += tuningIn(fmt.Sprintf("site-%03d", i), fmt.Sprint("a", i))
 	}
+	elsewhere := strings.ReplaceAll(sites, "namespace: fleet", "namespace: monitoring")
 	mutable := strings.ReplaceAll(sites, "\ndata:\n", "\nimmutable: false\ndata:\n")
 	testScenarios(t, revisions, map[string]scenario{
-		"harmless edits": {change: sides{poolIn("pools") + sites, poolIn("pools") + mutable}, blocked: "more than 64 of them"},
+		"but not if no pool can read them": {change: sides{poolIn("pools") + elsewhere, poolIn("pools") + strings.ReplaceAll(elsewhere, "  config: |", "  other: |")}},
+		"harmless edits":                   {change: sides{poolIn("pools") + sites, poolIn("pools") + mutable}, blocked: "more than 64 of them"},
 	})
 }
 

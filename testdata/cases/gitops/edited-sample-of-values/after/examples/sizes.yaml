@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: sizes, namespace: clusters}
+data:
+  values.yaml: |
+    config: example
+    note: b
