@@ -1,9 +1,11 @@
 package render
 
 import (
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -35,13 +37,22 @@ func (g *Graph) clusterSecretsByName(set *node) [][]providedObject {
 func hasOwnNamespace(p providedObject) bool { return p.Find("metadata", "namespace").Exists() }
 
 // isOfAnotherArgoCD reports whether a Secret belongs to another definition of the set, or of the set's root. One
-// Argo CD cannot have two objects of a name. A nearer folder is no evidence, since that definition may be a saved copy.
+// Argo CD cannot have two objects of a name. A nearer folder counts only if the Secret is in it, and if that definition
+// applies something else. Otherwise it may be a saved copy.
 func (g *Graph) isOfAnotherArgoCD(secret providedObject, set *node, namesakes []*node) bool {
 	if root := secret.provider.topUnit; root != nil && root != set.topUnit && root.id == set.topUnit.id {
 		return true
 	}
-	rank := withoutDistance(g.rankProvider(set, secret))
-	return slices.ContainsFunc(namesakes, func(other *node) bool { return withoutDistance(g.rankProvider(other, secret)) > rank })
+	rank := g.rankProvider(set, secret)
+	sourcesOf := func(n *node) string {
+		spec := n.definition.Find("spec", "template", "spec")
+		return manifest.Canonical(spec.Find("source", "path")) + manifest.Canonical(spec.Find("sources"))
+	}
+	return slices.ContainsFunc(namesakes, func(other *node) bool {
+		otherRank := g.rankProvider(other, secret)
+		isInOtherHub := revision.Within(secret.provider.rootFile(), path.Dir(other.rootFile())) && sourcesOf(other) != sourcesOf(set)
+		return withoutDistance(otherRank) > withoutDistance(rank) || otherRank > rank && isInOtherHub
+	})
 }
 
 // applicationSetsByID indexes the ApplicationSets that have been found so far.

@@ -118,16 +118,23 @@ func (e userDataEdit) cause() Cause {
 	}
 }
 
-// withUserDataEdits adds the effect of new user data to the outcome of a MachinePool. A pool that rolls anyway
-// keeps its causes, which stored baselines identify it by.
+// withUserDataEdits adds the effect of new user data to the outcome of a MachinePool. Its other causes stay, so that
+// an approval shows all that it accepts.
 func (m *assessment) withUserDataEdits(result outcome, p *pool) outcome {
 	edits := m.userDataEdits(p.new)
-	if len(edits) == 0 || result.rolls == Yes {
+	switch {
+	case len(edits) == 0:
 		return result
+	case result.rolls == Yes:
+		return result.because(slices.Concat(result.causes, lists.Map(edits, userDataEdit.cause)))
 	}
 	if certain := lists.Filter(edits, func(e userDataEdit) bool { return e.isCertain }); len(certain) > 0 {
 		p.ignoredEdits = lists.Filter(p.ignoredEdits, func(e provider.IgnoredEdit) bool { return e.Until != provider.NextRollout })
-		return replaces(Replace, lists.Map(certain, userDataEdit.cause))
+		causes := lists.Map(certain, userDataEdit.cause)
+		if result.rolls == Unknown {
+			causes = append(causes, result.causes...)
+		}
+		return replaces(Replace, causes)
 	}
 	source := edits[0].source
 	return result.because(append(result.causes, lists.Map(edits, userDataEdit.cause)...)).inDoubt(model.NotEvaluated{

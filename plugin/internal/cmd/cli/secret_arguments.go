@@ -21,7 +21,7 @@ import (
 func MayBeSecret(flag, argument string) bool {
 	if flag == "set" {
 		name, value, _ := strings.Cut(argument, "=")
-		return value != "" && (mask.IsCredentialPath(name) || mask.ContainsSecret(value) || mask.Report(argument) != argument || hasLoginOrToken(value))
+		return value != "" && (mask.IsCredentialPath(name) || mask.ContainsSecret(value) || mask.Report(argument) != argument || hasLoginOrToken(value) && !ordinaryName.MatchString(value))
 	}
 
 	files, _ := filepath.Glob(argument) // An invalid pattern matches nothing.
@@ -35,6 +35,10 @@ func MayBeSecret(flag, argument string) bool {
 	}
 	return hasLoginOrToken(argument)
 }
+
+// ordinaryName matches the values that only look generated: the id of an AWS resource, and a name of short parts
+// such as k8s-use1a-p1x.
+var ordinaryName = regexp.MustCompile(`^((ami|subnet|sg|vpc|lt|snap)-[0-9a-f]{8,17}|[a-z][a-z0-9]{0,5}(-[a-z0-9]{1,6}){1,3})$`)
 
 func hasLoginOrToken(text string) bool {
 	if strings.Contains(text, "://") {

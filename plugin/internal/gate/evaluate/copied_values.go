@@ -53,7 +53,9 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 
 	sharesCluster := r.sharesClusterWith(c.object())
 	isVisibleReader := func(u *target.Unit) bool {
-		return !u.NotApplied && sharesCluster(u) && (u.TakesValuesFrom(c.object().Reference()) || u.HasWorkloadThatReads(original))
+		// Flux reads the values where the unit's own object is, even if a kubeConfig sends its output elsewhere.
+		isStoredInCluster := sharesCluster(u) || u.ParentUnit != nil && sharesCluster(u.ParentUnit)
+		return !u.NotApplied && (isStoredInCluster && u.TakesValuesFrom(c.object().Reference()) || sharesCluster(u) && u.HasWorkloadThatReads(original))
 	}
 	i := slices.IndexFunc(candidates, func(v missingValues) bool { return sharesCluster(v.reader) })
 	if i < 0 || slices.ContainsFunc(r.units, isVisibleReader) {
