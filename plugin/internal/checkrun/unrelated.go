@@ -55,7 +55,8 @@ func (r reader) chooseAttempt(ctx context.Context, withNone attempt) (attempt, e
 	if err != nil {
 		return attempt{}, err
 	}
-	if withAll.evaluationErr == nil && !withAll.showsMoreThan(withNone) {
+	mayHideDeletion := len(candidates) > 1 && withAll.evaluationErr == nil && withAll.stopsRendering()
+	if withAll.evaluationErr == nil && !mayHideDeletion && !withAll.showsMoreThan(withNone) {
 		return withNone, nil // nothing contradicts the user's claim
 	}
 

@@ -30,7 +30,7 @@ func (a attempt) showsMoreThan(other attempt) bool {
 	if a.evaluationErr != nil || other.evaluationErr != nil {
 		return false
 	}
-	if replacesMoreMachines(other.result, a.result) || evaluate.EndangersMorePools(other.result.Gaps, a.result.Gaps) {
+	if a.replacesMoreMachines(other) || evaluate.EndangersMorePools(other.result.Gaps, a.result.Gaps) {
 		return true
 	}
 	return slices.ContainsFunc(other.result.Gaps, func(unrendered evaluate.Gap) bool {
@@ -71,14 +71,26 @@ func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int 
 }
 
 // replacesMoreMachines reports whether the downloads reveal a certain rollout or scale-down, or a possible deletion.
-func replacesMoreMachines(withoutDownloads, withDownloads *evaluate.Result) bool {
-	known := lossesOf(withoutDownloads)
-	for loss := range lossesOf(withDownloads) {
-		if !known[loss] {
+func (a attempt) replacesMoreMachines(withoutDownloads attempt) bool {
+	known, seemsToDelete := lossesOf(withoutDownloads.result), a.stopsRendering()
+	for loss := range lossesOf(a.result) {
+		mayOnlySeemDeleted := seemsToDelete && loss.rolls == rollout.Unknown && loss.mayBeDeleted && !loss.shrinks
+		if !known[loss] && !mayOnlySeemDeleted {
 			return true
 		}
 	}
 	return false
+}
+
+// stopsRendering reports whether a tried unit renders less in the head than in the base, as when its new version is not
+// available. Its objects then look deleted, although no deletion was found.
+func (a attempt) stopsRendering() bool {
+	return slices.ContainsFunc(a.comparison.change.Units.Head, func(u *target.Unit) bool {
+		return a.tried[u.ID] && u.OtherSide != nil && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
+			isInBase := slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Reason == gap.Reason })
+			return gap.Cause != render.MattersIfChanged && !isInBase
+		})
+	})
 }
 
 // machineLoss is a way in which a pool loses machines.
