@@ -90,7 +90,7 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 
 	// A unit may read another definition of a name than the nearest, and the change may edit that one.
 	if edits := c.candidatesToRender(); len(edits) > 0 {
-		if err := render.RenderCandidates(edits); err != nil {
+		if err := render.UseCandidates(edits); err != nil {
 			return false, err
 		}
 		return true, r.renderInitialUnits(c.Mode)

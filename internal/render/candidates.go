@@ -54,7 +54,7 @@ func (e CandidateEdit) Digest() string {
 	return manifest.Hash(parts...)
 }
 
-// CanRender reports whether RenderCandidates can show the edit. That needs the old definition, and each name of a
+// CanRender reports whether UseCandidates can show the edit. That needs the old definition, and each name of a
 // unit can be replaced only once.
 func (e CandidateEdit) CanRender() bool {
 	_, isReplaced := e.head.Graph.chosen[e.choiceIn(e.head)]
@@ -63,8 +63,8 @@ func (e CandidateEdit) CanRender() bool {
 
 func (e CandidateEdit) choiceIn(n *node) choice { return choice{placeOf(n), e.lookedUp, e.Name} }
 
-// RenderCandidates makes the units read the edited candidates in both revisions, instead of the nearest definitions.
-func RenderCandidates(edits []CandidateEdit) error {
+// UseCandidates makes the units read the edited candidates in both revisions, instead of the nearest definitions.
+func UseCandidates(edits []CandidateEdit) error {
 	var graphs []*Graph
 	choose := func(n *node, key choice, p providedObject) {
 		n.Graph.chosen[key] = n.Graph.contentOf(p)

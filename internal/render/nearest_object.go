@@ -45,7 +45,7 @@ func nameOf(ref model.Reference, definitions []providedObject) model.Reference {
 	return manifest.SecretOf(definitions[max(explicit, 0)].Object.Object)
 }
 
-// usedOf returns the nearest definitions of one name, unless RenderCandidates has chosen another, or none.
+// usedOf returns the nearest definitions of one name, unless UseCandidates has chosen another, or none.
 func (g *Graph) usedOf(requester *node, ref model.Reference, definitions []providedObject) []providedObject {
 	if len(g.chosen) > 0 {
 		content, isChosen := g.chosen[choice{placeOf(requester), ref, nameOf(ref, definitions)}]
