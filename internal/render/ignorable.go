@@ -56,15 +56,18 @@ func FindIgnorableFolder(u *Unit, gap Gap) (IgnorableFolder, bool) {
 // leadsToPoolsFrom is LeadsToPools for a unit in dir. The gate assumes that an Application whose path does not exist
 // may lead to pools, but that does not count in a skeleton: the path of its template never exists.
 func (u *Unit) leadsToPoolsFrom(dir string) bool {
+	switch { // These answers need no search of the folder, which may be large.
+	case !u.LeadsToPools():
+		return false
+	case u.node.findPoolEvidence() != noPools, u.node.childrenShowPools():
+		return true
+	}
 	tree := u.node.Graph.Tree
 	isSkeleton := slices.ContainsFunc(lists.Filter(tree.Files(dir), MayAffectOutput), func(name string) bool {
 		data, _ := tree.ReadFile(name) // folderMayAffectMachines deals with a file that cannot be read.
 		return manifest.ContentMentionedIn(string(data)).Has(manifest.Definitions) && !mentionsMachinesOrUnits(string(data))
 	})
-	if isSkeleton {
-		return u.node.findPoolEvidence() != noPools || u.node.childrenShowPools()
-	}
-	return u.LeadsToPools()
+	return !isSkeleton
 }
 
 // plainPath matches a path that needs no escaping in a glob.
