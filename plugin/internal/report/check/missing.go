@@ -19,7 +19,7 @@ import (
 func (d *Check) findMissing(unknownPools []rollout.Rollout, unevaluated []evaluate.Change) missingInput {
 	for _, u := range d.unapprovedFirst(d.changedUnrenderedUnits()) {
 		if note, found := d.noteOfUnit(u); found {
-			return missingInput{scope: missingForUnit, unit: u, description: u.briefFailure(), note: note}
+			return missingInput{scope: missingForUnit, unit: u, description: u.briefReason(), note: note}
 		}
 	}
 	if note, found := d.noteOfFirstPool(unknownPools); found {

@@ -11,7 +11,7 @@ import (
 // line names only this one, and the "not evaluated" notes list all.
 type missingInput struct {
 	scope missingScope
-	// description names the file, unit or object.
+	// description is the reason that the verdict may quote.
 	description string
 	// note is the "not evaluated" note that the description is taken from, if any. isShortened is true
 	// if the description lacks a part of it.
@@ -68,11 +68,10 @@ func (m missingInput) descriptionFor(scope missingScope) string {
 // remote", but not for the error of a template.
 const longestBriefReason = 60
 
-// briefFailure says in a few words that the unit was not rendered.
-func (u Unit) briefFailure() string {
-	text := u.title() + " could not be evaluated"
-	if len(u.Reason) <= longestBriefReason {
-		text = display.JoinNonEmpty(": ", text, u.Reason)
+// briefReason says why the unit was not rendered, or returns "" if that takes too many words for a verdict.
+func (u Unit) briefReason() string {
+	if len(u.Reason) > longestBriefReason {
+		return ""
 	}
-	return display.Clean(text)
+	return display.Clean(u.Reason)
 }

@@ -51,6 +51,11 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 			refused: remote("dns").Object,
 			verdict: unknown + "HelmRelease prod/dns could not be evaluated: its chart is remote; 1 changed HelmRelease could not be rendered either", step: remote("dns").How,
 		},
+		"a pool and a chart share the predicate": {
+			rolls: rollout.Unknown, units: []check.Unit{release("dns")}, notes: []model.NotEvaluated{remote("dns")},
+			refused: remote("dns").Object,
+			verdict: unknown + "1 pool and HelmRelease prod/dns could not be evaluated: its chart is remote", step: remote("dns").How,
+		},
 		"approved": {
 			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []model.NotEvaluated{remote("dns")},
 			verdict: "machines may roll, which is allowed: HelmRelease prod/dns could not be evaluated: its chart is remote", step: remote("dns").How,

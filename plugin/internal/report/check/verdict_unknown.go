@@ -15,7 +15,7 @@ import (
 // could not be evaluated". It returns "" if there is nothing to add to the other clauses.
 func (v *Verdict) unknownText() string {
 	if v.unknown.hasSpecificParts() {
-		return display.JoinNonEmpty(", ", joinUnevaluated(v.unknownPoolsText(), v.unevaluatedChangesText()), v.unrenderedUnitsText())
+		return v.unknownPartsText()
 	}
 	if !v.unknown.mayRoll() { // No further machines may roll.
 		return ""
@@ -33,14 +33,37 @@ func (v *Verdict) unknownText() string {
 	return "input is missing"
 }
 
-const notEvaluated = " could not be evaluated"
-
-// joinUnevaluated writes "1 pool and HelmRelease clusters/tools could not be evaluated" for two clauses that end alike.
-func joinUnevaluated(pools, changes string) string {
-	if subject, endsAlike := strings.CutSuffix(pools, notEvaluated); endsAlike && changes != "" {
-		return subject + " and " + changes
+// unknownPartsText names the pools, changes and units whose effect is unknown. They share one predicate, as in
+// "1 pool and HelmRelease prod/shop could not be evaluated", unless there is more to say about the pools.
+func (v *Verdict) unknownPartsText() string {
+	pools := slices.DeleteFunc(slices.Clone(v.unknown.pools), mayBeDeleted) // possibleDeletionText has the others.
+	var subjects []string
+	poolsClause := v.explainedPoolsText(pools)
+	if poolsClause == "" {
+		subjects = poolSubjects(pools, "")
 	}
-	return display.JoinNonEmpty(", ", pools, changes)
+	if changes := v.unknown.changes; len(changes) > 0 {
+		subjects = append(subjects, display.SomeOf(changes, 1, evaluate.Change.Title))
+	}
+	if len(v.unknown.unrenderedUnits) == 0 {
+		return display.JoinNonEmpty(", ", poolsClause, notEvaluatedText(subjects, ""))
+	}
+
+	text := display.JoinNonEmpty(", ", poolsClause, v.unrenderedUnitsText(subjects))
+	if v.breaksBuild {
+		text += "; the change does not build"
+	}
+	return text
+}
+
+// notEvaluatedText writes one clause about all subjects, or "" if there are none. The reason may be empty.
+func notEvaluatedText(subjects []string, reason string) string {
+	if len(subjects) == 0 {
+		return ""
+	}
+	last := len(subjects) - 1
+	subject := display.JoinNonEmpty(" and ", strings.Join(subjects[:last], ", "), subjects[last])
+	return display.JoinNonEmpty(": ", subject+" could not be evaluated", reason)
 }
 
 // possibleDeletionText returns a clause such as "may delete 8 machines in 2 pools", or "".
@@ -52,21 +75,15 @@ func (v *Verdict) possibleDeletionText(describePools func([]rollout.Rollout) str
 	return "may delete " + describePools(pools)
 }
 
-// unknownPoolsText leaves out the pools of possibleDeletionText.
-func (v *Verdict) unknownPoolsText() string {
-	pools := slices.DeleteFunc(slices.Clone(v.unknown.pools), mayBeDeleted)
-	if len(pools) == 0 {
-		return ""
-	}
+// explainedPoolsText returns a clause that says why pools are unknown, or "" if the verdict gives no reason.
+func (v *Verdict) explainedPoolsText(pools []rollout.Rollout) string {
 	if v.onlyControllerMakesPoolsUnknown() {
 		return "the change of the controller " + v.changedControllers[0] + " may roll " + display.Count(len(pools), "pool")
 	}
-
-	counts := strings.Join(unknownPoolTexts(pools, ""), ", ")
-	if v.quotesPoolReason() {
-		return display.JoinNonEmpty(": ", counts, v.unknown.firstMissing.descriptionFor(missingForPool))
+	if reason := v.unknown.firstMissing.descriptionFor(missingForPool); reason != "" && v.quotesPoolReason() {
+		return notEvaluatedText(poolSubjects(pools, ""), reason)
 	}
-	return counts
+	return ""
 }
 
 // onlyControllerMakesPoolsUnknown reports whether pools are unknown only because the change upgrades one
@@ -94,58 +111,41 @@ const unevaluatedChangeNoteID = "unaccounted"
 // unknownPoolTexts counts the pools, those that may be deleted first. The suffix follows each noun, as in
 // "2 pools without machines could not be evaluated".
 func unknownPoolTexts(pools []rollout.Rollout, suffix string) []string {
-	type category struct{ mayBeDeleted, wholeCluster bool }
-	categoryOf := func(r rollout.Rollout) category {
-		return category{mayBeDeleted: mayBeDeleted(r), wholeCluster: r.IsCluster()}
-	}
-
 	var parts []string
-	for _, same := range lists.GroupBy(pools, categoryOf) {
-		subject := display.Count(len(same), "pool") + suffix
-		if same[0].IsCluster() {
-			subject = wholeClustersText(same)
-		}
-		if mayBeDeleted(same[0]) {
-			parts = slices.Insert(parts, 0, subject+" may be deleted")
-		} else {
-			parts = append(parts, subject+notEvaluated)
-		}
+	for _, subject := range slices.Backward(poolSubjects(lists.Filter(pools, mayBeDeleted), suffix)) {
+		parts = append(parts, subject+" may be deleted")
+	}
+	if others := slices.DeleteFunc(slices.Clone(pools), mayBeDeleted); len(others) > 0 {
+		parts = append(parts, notEvaluatedText(poolSubjects(others, suffix), ""))
 	}
 	return parts
 }
 
-func (v *Verdict) unevaluatedChangesText() string {
-	if len(v.unknown.changes) == 0 {
-		return ""
-	}
-	return display.SomeOf(v.unknown.changes, 1, evaluate.Change.Title) + notEvaluated
+// poolSubjects counts the pools and names the whole clusters, as in "2 pools" and "the whole Cluster prod/shop".
+func poolSubjects(pools []rollout.Rollout, suffix string) []string {
+	return lists.Map(lists.GroupBy(pools, rollout.Rollout.IsCluster), func(same []rollout.Rollout) string {
+		if same[0].IsCluster() {
+			return wholeClustersText(same)
+		}
+		return display.Count(len(same), "pool") + suffix
+	})
 }
 
-func (v *Verdict) unrenderedUnitsText() string {
-	if len(v.unknown.unrenderedUnits) == 0 {
-		return ""
-	}
-	text := nameFirstUnrendered(v.unknown.unrenderedUnits, v.unknown.firstMissing)
-	if v.breaksBuild {
-		text += "; the change does not build"
-	}
-	return text
-}
-
-// nameFirstUnrendered names the unit, such as a HelmRelease, that the user is told to repair first, and
-// counts the others.
-func nameFirstUnrendered(units []Unit, first missingInput) string {
-	units = sharedUnitsOnce(units)
+// unrenderedUnitsText adds to the unevaluated subjects the unit, such as a HelmRelease, that the user is told to
+// repair first. It counts the other units.
+func (v *Verdict) unrenderedUnitsText(subjects []string) string {
+	units, first := sharedUnitsOnce(v.unknown.unrenderedUnits), v.unknown.firstMissing
 	if first.scope != missingForUnit {
-		return countByKind(units, "changed") + " could not be rendered"
+		return display.JoinNonEmpty(", ", notEvaluatedText(subjects, ""), countByKind(units, "changed")+" could not be rendered")
 	}
+	text := notEvaluatedText(append(subjects, display.Clean(first.unit.title())), first.description)
 	if len(units) == 1 {
-		return first.description
+		return text
 	}
 
 	i := slices.Index(units, first.unit.withoutTarget())
 	others := slices.Concat(units[:i], units[i+1:])
-	return first.description + "; " + countByKind(others, "changed") + " could not be rendered either"
+	return text + "; " + countByKind(others, "changed") + " could not be rendered either"
 }
 
 // sharedUnitsOnce returns the units without their targets. A release that several management clusters share is
