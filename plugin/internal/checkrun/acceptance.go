@@ -23,7 +23,10 @@ var rulesByID = sync.OnceValue(func() map[string]model.Meta {
 // acceptance tells the evaluation which findings the user has accepted, since no verdict may rely on those.
 func (req *Request) acceptance(ctx context.Context, c *comparison) evaluate.Acceptance {
 	suppressions := req.newSuppressions(c.change, extraChecks{})
-	acceptance := evaluate.Acceptance{Rules: rulesByID(), Suppress: suppressions.mark, MayHaveSuppressed: suppressions.namedInBase, Approves: req.Approves}
+	acceptance := evaluate.Acceptance{
+		Rules: rulesByID(), Approves: req.Approves,
+		Suppress: suppressions.mark, IgnoresByFile: req.ignoresByFile(), MayHaveSuppressed: suppressions.namedInBase,
+	}
 	if req.Policy.IsGated() || req.Policy.baseRef != "" { // Otherwise, no pull request or sync is blocked.
 		acceptance.Command = func(predictions []evaluate.Prediction) string { return req.acceptCommand(c.approvals, predictions) }
 	}

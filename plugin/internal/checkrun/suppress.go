@@ -36,6 +36,15 @@ func (req *Request) newSuppressions(change *pipeline.Change, extra extraChecks) 
 	}
 }
 
+// ignoresByFile reports whether an entry of the setting ignore has the key file, before or after the change.
+func (req *Request) ignoresByFile() bool {
+	entries := req.Suppressions.Ignores
+	if trust := req.Policy.baseTrust; trust != nil {
+		entries = slices.Concat(entries, trust.ignores)
+	}
+	return slices.ContainsFunc(entries, func(entry suppress.Ignore) bool { return entry.File != "" })
+}
+
 // mark marks the suppressed findings during the evaluation, before there is a report for the warnings.
 func (s suppressions) mark(findings []*model.Finding) {
 	s.all().Apply(findings)

@@ -26,6 +26,8 @@ type Acceptance struct {
 	Rules map[string]model.Meta
 	// Suppress marks the findings that the report will show as suppressed. It may be nil.
 	Suppress func([]*model.Finding)
+	// IgnoresByFile is true if an entry of the setting ignore has the key file.
+	IgnoresByFile bool
 	// MayHaveSuppressed selects the findings whose rule and object a suppression of the base names. It may be nil.
 	MayHaveSuppressed func([]*model.Finding) []*model.Finding
 	// Approvals returns the approvals that can accept an error. It is called only if there is one, and may be nil.

@@ -93,7 +93,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	for _, p := range ruleResult.Pools {
 		if p.IsNodePool() {
 			sizes.Resize(p.Rollout) // the rules of Cluster API call this themselves
-		} else if len(p.Because) > 0 {
+		} else if options.Acceptance.IgnoresByFile && len(p.Because) > 0 {
 			formerFiles[verdict.KeyOf(p.Rollout)] = locator.FormerFile(p.Rollout)
 		}
 		p.Locate(locator.Trace)
