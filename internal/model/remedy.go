@@ -36,6 +36,8 @@ const (
 	RemedyRevert
 	// RemedyAssumption says what an error assumes. The offer to accept the error and its command follow.
 	RemedyAssumption
+	// RemedyReview is to review a change whose effect is unknown, and to approve it.
+	RemedyReview
 )
 
 // Advice that rules, renderers and reports share.

@@ -21,3 +21,21 @@ func TestAdviceWithoutRemediesKeepsItsDescription(t *testing.T) {
 	assert.Equal(t, "sync again", SubstituteRemedy(fix, RemedyApprove, Remedy{Text: "see below"}).Description)
 	assert.Equal(t, "use --fetch, or sync again", PrependRemedy(fix, "use --fetch").Description)
 }
+
+func TestAdviceKeepsAClosingReviewApart(t *testing.T) {
+	review := Remedy{Kind: RemedyReview, Text: ReviewAdvice}
+	for name, c := range map[string]struct {
+		advice Advice
+		want   Fix
+	}{
+		"no review":     {Advise("use --fetch"), Fix{Description: "use --fetch"}},
+		"only a review": {AdviseReview(), Fix{Description: ReviewAdvice, Remedies: []Remedy{review}}},
+		"a review at the end": {
+			AdviseOrReview("use --fetch").FollowedBy(""),
+			Fix{Description: "use --fetch, or " + ReviewAdvice, Remedies: []Remedy{{Text: "use --fetch"}, review}},
+		},
+		"a review before a clause": {AdviseReview().FollowedBy(", or use --unrelated"), Fix{Description: ReviewAdvice + ", or use --unrelated"}},
+	} {
+		t.Run(name, func(t *testing.T) { assert.Equal(t, &c.want, c.advice.Fix()) })
+	}
+}

@@ -84,7 +84,7 @@ func candidateGap(u *target.Unit, edits []render.CandidateEdit) render.Gap {
 	return render.Gap{
 		Position: u.Position(),
 		Reason:   "it reads an object that is defined more than once, and was not rendered with the change of the " + lists.JoinAtMost(definitions, 2),
-		Advice:   render.FinalAdvice("remove or rename the definitions that it does not read, or " + model.ReviewAdvice),
+		Advice:   render.FinalAdvice(model.AdviseOrReview("remove or rename the definitions that it does not read")),
 		Digests:  render.GapDigests{Inputs: manifest.Hash(lists.SortedUnique(lists.Map(edits, render.CandidateEdit.Digest))...)},
 		Cause:    render.MattersIfChanged,
 		Excluded: target.IsFullyExcluded(u),

@@ -70,7 +70,7 @@ func TestTheErrorOfAGap(t *testing.T) {
 		"it has advice if the input is valid":   {new(render.Unit), render.Unavailable, "a.yaml:3: why; how"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			err := pipeline.Fault(tc.unit, render.Gap{Position: model.Position{File: "a.yaml", Line: 3}, Cause: tc.cause, Reason: "why", Advice: render.Advice{Remedy: "how"}, Err: tree.ErrLimit})
+			err := pipeline.Fault(tc.unit, render.Gap{Position: model.Position{File: "a.yaml", Line: 3}, Cause: tc.cause, Reason: "why", Advice: render.Advice{Remedy: model.Advise("how")}, Err: tree.ErrLimit})
 			require.EqualError(t, err, tc.want)
 			assert.ErrorIs(t, err, tree.ErrLimit)
 		})

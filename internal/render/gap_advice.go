@@ -2,6 +2,8 @@ package render
 
 import (
 	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Advice says what the user can do about a gap.
@@ -12,41 +14,44 @@ import (
 //	REMEDY, or name the HelmRelease with --unrelated if it creates no machines, ...
 //	REMEDY; --unrelated has no effect here, because the build fails
 //
-// Code that receives a Unit must therefore use Text and SetText, and not Remedy.
+// Code that receives a Unit must therefore use Final, Text and SetFinal, and not Remedy.
 type Advice struct {
 	// Remedy lists what the user can do apart from --unrelated, the best remedy first.
-	Remedy string
+	Remedy model.Advice
 	// MayBeUnrelated is true if --unrelated is another remedy.
 	MayBeUnrelated bool
 	// UnrelatedWording, if set, proposes --unrelated in these words instead of the default ones.
 	UnrelatedWording UnrelatedAdvice
 
-	// completed is the whole sentence, once the graph or SetText has written it.
-	completed string
+	// completed is the whole sentence, once the graph or SetFinal has written it.
+	completed model.Advice
 }
 
 // FinalAdvice returns advice that is shown as it is, for a gap that is found after rendering.
-func FinalAdvice(text string) Advice { return Advice{completed: text} }
+func FinalAdvice(advice model.Advice) Advice { return Advice{completed: advice} }
 
-// Text returns the sentence that reports show.
-func (a *Advice) Text() string { return cmp.Or(a.completed, a.Remedy) }
+// Final returns the advice that reports show.
+func (a *Advice) Final() model.Advice { return cmp.Or(a.completed, a.Remedy) }
 
-// SetText replaces the sentence that reports show.
-func (a *Advice) SetText(text string) { a.completed = text }
+// Text returns the final advice as a sentence.
+func (a *Advice) Text() string { return a.Final().String() }
+
+// SetFinal replaces the advice that reports show.
+func (a *Advice) SetFinal(advice model.Advice) { a.completed = advice }
 
 // proposeUnrelated completes the sentence. noun is what the flag would name, such as "HelmRelease".
 func (a *Advice) proposeUnrelated(noun string) {
 	switch {
 	case a.UnrelatedWording != "":
-		a.completed = a.Remedy + string(a.UnrelatedWording)
+		a.completed = a.Remedy.FollowedBy(string(a.UnrelatedWording))
 	case a.MayBeUnrelated:
-		a.completed = a.Remedy + orMarkUnrelated(noun)
+		a.completed = a.Remedy.FollowedBy(orMarkUnrelated(noun))
 	}
 }
 
 // withdrawUnrelated replaces the proposal of --unrelated by a note, which may be empty.
 func (a *Advice) withdrawUnrelated(note string) {
-	*a = Advice{Remedy: a.Remedy, completed: a.Remedy + note}
+	*a = Advice{Remedy: a.Remedy, completed: a.Remedy.FollowedBy(note)}
 }
 
 // The remedies that several gaps share.

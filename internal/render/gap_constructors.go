@@ -14,18 +14,18 @@ import (
 
 // NewGap returns a gap that may contain any object.
 func NewGap(reason, remedy string) Gap {
-	return Gap{Reason: reason, Advice: Advice{Remedy: remedy}}
+	return Gap{Reason: reason, Advice: Advice{Remedy: model.Advise(remedy)}}
 }
 
 // UnsupportedGap describes the output of a tool that is not run here, such as Jsonnet or helmfile.
 func UnsupportedGap(reason string) Gap {
-	return Gap{Reason: reason, Advice: Advice{Remedy: model.RenderAdvice, MayBeUnrelated: true}}
+	return Gap{Reason: reason, Advice: Advice{Remedy: model.Advise(model.RenderAdvice), MayBeUnrelated: true}}
 }
 
 // ReviewGap describes an input whose effect the rendered output does not show, such as an encrypted
 // values file. The output stays usable, but a change of that input needs an approval.
 func ReviewGap(reason string) Gap {
-	return Gap{Reason: reason, Cause: MattersIfChanged, Advice: Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}}
+	return Gap{Reason: reason, Cause: MattersIfChanged, Advice: Advice{Remedy: model.AdviseReview(), MayBeUnrelated: true}}
 }
 
 // BrokenGap describes input that the real tool would refuse too.

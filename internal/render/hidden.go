@@ -20,10 +20,10 @@ import (
 // of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
 // fingerprint changes.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
-	r.hiddenInputWithRemedy(reason, fingerprint, model.ReviewAdvice)
+	r.hiddenInputWithRemedy(reason, fingerprint, model.AdviseReview())
 }
 
-func (r *Recipe) hiddenInputWithRemedy(reason, fingerprint, remedy string) {
+func (r *Recipe) hiddenInputWithRemedy(reason, fingerprint string, remedy model.Advice) {
 	r.AddStep(func(out *Output) {
 		out.hiddenInputsDigest = manifest.Hash(out.hiddenInputsDigest, fingerprint)
 		gap := ReviewGap(reason)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
@@ -76,7 +77,7 @@ var plainPath = regexp.MustCompile(`^[\w.][\w./@+-]*$`)
 // Advice puts the glob before the other remedies of a gap.
 func (f IgnorableFolder) Advice(gap Gap) Advice {
 	otherwise := strings.Replace(gap.Advice.Text(), orIgnoreIt, "", 1)
-	return FinalAdvice("if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) + " or the setting ignorePaths; otherwise " + otherwise)
+	return FinalAdvice(model.Advise("if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) + " or the setting ignorePaths; otherwise " + otherwise))
 }
 
 // isUsedFromOutside reports whether a Flux or Argo CD object, a declared release or a unit of another folder reads

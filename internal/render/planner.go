@@ -68,9 +68,9 @@ func (r *Recipe) recordUnknownFields() {
 	if r.Unwrapped {
 		return // as in a ManifestWork: the embedded objects inherit the unknown fields, and show the edit
 	}
-	field, remedy := def.Opaque[0], model.ReviewAdvice
+	field, remedy := def.Opaque[0], model.AdviseReview()
 	if field.Variable != "" {
-		remedy = model.RealValuesAdvice
+		remedy = model.Advise(model.RealValuesAdvice)
 	}
 	r.hiddenInputWithRemedy("its manifest has a value that "+field.Reason.String(), r.untracedTokens(), remedy)
 }

@@ -25,7 +25,7 @@ func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
 	}
 
 	if gap.kustomize.failedBuild {
-		gap.Advice.Remedy += u.ignoreAdvice()
+		gap.Advice.Remedy = gap.Advice.Remedy.FollowedBy(u.ignoreAdvice())
 	}
 	gap.addUnrelatedAdvice(u)
 
@@ -136,9 +136,9 @@ func (u *Unit) ignoreAdvice() string {
 }
 
 // ReviewAdvice returns the advice for a gap that is found after rendering.
-func (u *Unit) ReviewAdvice() string {
+func (u *Unit) ReviewAdvice() model.Advice {
 	if u.LeadsToPools() || u.ValuesShowMachines() {
-		return model.ReviewAdvice
+		return model.AdviseReview()
 	}
-	return model.ReviewAdvice + orMarkUnrelated(kindName(u.ID))
+	return model.AdviseReview().FollowedBy(orMarkUnrelated(kindName(u.ID)))
 }

@@ -95,7 +95,7 @@ func (u *Unit) RefuteByEdit(gap Gap) Gap {
 
 	if gap.Kind == NotDownloaded {
 		gap.Reason = "its remote parts were not downloaded"
-		gap.Advice.Remedy = DownloadIt + ", or " + model.ReviewAdvice
+		gap.Advice.Remedy = model.AdviseOrReview(DownloadIt)
 	}
 	gap.rejectUnrelated(noNote)
 	return gap
@@ -104,6 +104,6 @@ func (u *Unit) RefuteByEdit(gap Gap) Gap {
 func (gap *Gap) explainMissingDownload() {
 	if gap.Kind == NotDownloaded {
 		gap.Reason = "its chart was not downloaded, but creates pools in the other of the two compared revisions"
-		gap.Advice.Remedy = "give a local copy with --source, or " + DownloadIt
+		gap.Advice.Remedy = model.Advise("give a local copy with --source, or " + DownloadIt)
 	}
 }

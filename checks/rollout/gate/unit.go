@@ -12,6 +12,8 @@ type Unit struct {
 	Kind, Namespace, Name, Target string
 	// Message names the unit and says why it was not rendered; How says what to do.
 	Message, How string
+	// OrReview adds to How the advice to review and approve the change. How may then be empty.
+	OrReview bool
 	// Note is the Because of the "not evaluated" note about the change, if that is only a part of Message.
 	Note string
 	// Digest identifies the inputs of the unit.
@@ -26,7 +28,8 @@ type Unit struct {
 }
 
 func (u Unit) finding() model.Finding {
-	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: &model.Fix{Description: u.How}}
+	advice := model.Advice{Text: u.How, OrReview: u.OrReview}
+	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: advice.Fix()}
 	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
 		f.Object = u.Object.Ref()

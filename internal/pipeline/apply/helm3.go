@@ -58,10 +58,10 @@ func HelmGaps(u *target.Unit) []render.Gap {
 
 	onlyHelm3 = lists.SortedUnique(onlyHelm3)
 	reason := "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not"
-	return []render.Gap{helmGap(u, manifest.Hash(onlyHelm3...), reason, helmVersionAdvice(u)+", or "+model.ReviewAdvice)}
+	return []render.Gap{helmGap(u, manifest.Hash(onlyHelm3...), reason, model.AdviseOrReview(helmVersionAdvice(u)))}
 }
 
-func helmGap(u *target.Unit, digest, reason, how string) render.Gap {
+func helmGap(u *target.Unit, digest, reason string, how model.Advice) render.Gap {
 	gap := transitionGap(u, digest, reason, how)
 	gap.Extent = render.OnlyFields
 	return gap
@@ -79,7 +79,7 @@ func helm3LimitGap(u *target.Unit) (render.Gap, bool) {
 	if !reached || deliveringHelm(u) == render.Helm4 {
 		return render.Gap{}, false
 	}
-	return helmGap(u, manifest.Hash("limit of Helm 3"), "it is unknown what Helm 3 would change: "+limit.Reason, model.ReviewAdvice), true
+	return helmGap(u, manifest.Hash("limit of Helm 3"), "it is unknown what Helm 3 would change: "+limit.Reason, model.AdviseReview()), true
 }
 
 // markHelm4Only notes on the objects of a release that their change may not happen, if Helm 3 may install

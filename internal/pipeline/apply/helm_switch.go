@@ -90,7 +90,7 @@ func HelmSwitchGaps(u *target.Unit) []render.Gap {
 		return nil
 	}
 	reason := "the change of " + lists.JoinAtMost(u.HelmSwitch.Objects, 2) + " can bring another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
-	advice := model.ReviewAdvice + "; to see the difference, run `helm template` with the old and the new Helm of Argo CD or Flux"
+	advice := model.AdviseReview().FollowedBy("; to see the difference, run `helm template` with the old and the new Helm of Argo CD or Flux")
 	return []render.Gap{helmGap(u, manifest.Hash(append(fields, u.HelmSwitch.Digest)...), reason, advice)}
 }
 

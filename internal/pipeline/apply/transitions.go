@@ -38,19 +38,19 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 	gaps := unmodeledChanges(u)
 	if block, removed := removedUpdateBlock(u); removed {
 		reason := "after this change, the ApplicationSet's setting " + block.setting() + " no longer blocks updates of Applications. Argo CD then applies any earlier edits of the ApplicationSet's template that were blocked, and this diff does not show those edits"
-		gaps = append(gaps, transitionGap(u, string(block)+updateBlockEndsKey, reason, useLiveBase))
+		gaps = append(gaps, transitionGap(u, string(block)+updateBlockEndsKey, reason, model.Advise(useLiveBase)))
 	}
 	if mayDeliverMachinesOrUnits(u) && resumes(u) {
 		reason := "the " + u.Kind + " is resumed, so every change made during its suspension is applied now, and this diff does not show those changes"
-		gaps = append(gaps, transitionGap(u, resumedKey, reason, useLiveBase))
+		gaps = append(gaps, transitionGap(u, resumedKey, reason, model.Advise(useLiveBase)))
 	}
 	if startsPruning(u) {
 		reason := "pruning is switched on by this change, so Argo CD also deletes objects that earlier commits removed. Git does not show which of those objects are still in the cluster"
-		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, useLiveBase))
+		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, model.Advise(useLiveBase)))
 	}
 	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"
-		gaps = append(gaps, transitionGap(u, unreadableSourceKey, reason, sourceAdvice(u)))
+		gaps = append(gaps, transitionGap(u, unreadableSourceKey, reason, model.Advise(sourceAdvice(u))))
 	}
 	return gaps
 }
@@ -77,7 +77,7 @@ func sourceAdvice(u *target.Unit) string {
 
 // transitionGap returns a gap that shows reason. Approvals identify the gap by digest. Its cause says that the
 // unit's rendered output is still usable, unlike after a failed build.
-func transitionGap(u *target.Unit, digest, reason, how string) render.Gap {
+func transitionGap(u *target.Unit, digest, reason string, how model.Advice) render.Gap {
 	return render.Gap{
 		Position: u.Position(),
 		Reason:   reason,

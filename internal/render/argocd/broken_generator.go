@@ -24,7 +24,7 @@ func (set *applicationSet) brokenFileGap(err error) (gap render.Gap, isBroken bo
 		at.File = source.Show(source.Path(at.File))
 	}
 	gap = render.BrokenGap(&manifest.Error{Position: at, Problem: broken.Problem})
-	gap.Advice.Remedy = "repair " + broken.File.Name + ", so that the effect on the existing Applications can be checked"
+	gap.Advice.Remedy = model.Advise("repair " + broken.File.Name + ", so that the effect on the existing Applications can be checked")
 	if broken.Fault == appset.RepeatsName {
 		gap.Err = render.ErrPartlyApplied
 	}

@@ -89,7 +89,8 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 func ungeneratedGap(result generationResult, generated []appset.Application, err error) render.Gap {
 	switch result {
 	case mayLackClusters:
-		gap := render.NewGap("the clusters generator may also find clusters whose Secrets are not in the input", model.ReviewAdvice)
+		gap := render.Gap{Reason: "the clusters generator may also find clusters whose Secrets are not in the input"}
+		gap.Advice.Remedy = model.AdviseReview()
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = ", or name the ApplicationSet with --unrelated if the input has the Secrets of all its clusters"
 		// The missing Applications are assumed to differ from the generated ones only in the values of fields.

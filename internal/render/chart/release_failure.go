@@ -70,7 +70,7 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	}
 	if errors.Is(fault, helm.ErrLimit) {
 		gap.Kind, gap.Err = render.LimitReached, tree.ErrLimit
-		gap.Advice.Remedy = renderWithHelm
+		gap.Advice.Remedy = model.Advise(renderWithHelm)
 	}
 	if rel.Source == nil { // The chart is published, so the user cannot open the template.
 		gap.Position = model.Position{}
@@ -106,12 +106,12 @@ func withValuesAdvice(r *render.Recipe, rel *Release, gap render.Gap) render.Gap
 	// No HelmRelease or Application installs a standalone chart. The user can either pass its values, or
 	// declare with --unrelated that it makes no machines.
 	if r.Definition() == nil { // It is a standalone chart.
-		gap.Advice.Remedy = giveValues
+		gap.Advice.Remedy = model.Advise(giveValues)
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
 	}
 	if rel.ValuesRemedy != "" {
-		gap.Advice.Remedy += "; " + rel.ValuesRemedy
+		gap.Advice.Remedy = gap.Advice.Remedy.FollowedBy("; " + rel.ValuesRemedy)
 	}
 	return gap
 }

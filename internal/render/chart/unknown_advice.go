@@ -44,17 +44,17 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	commands := lists.Distinct(lists.FilterMap(calls, kubectlCommandFor))
 	switch {
 	case exceedsLookupLimit(u.out, calls): // --lookup would not answer them either.
-		return render.Advice{Remedy: model.ReviewAdvice + ", or let the chart look up one list instead of each object"}
+		return render.Advice{Remedy: model.AdviseReview().FollowedBy(", or let the chart look up one list instead of each object")}
 	case len(commands) > 0:
-		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
+		return render.Advice{Remedy: model.Advise("save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup")}
 	case causes.Sources == partial.Capability:
-		return render.Advice{Remedy: "describe the cluster with --kube-version and --api-versions, or use --base live"}
+		return render.Advice{Remedy: model.Advise("describe the cluster with --kube-version and --api-versions, or use --base live")}
 	case u.valuesRemedy(causes) != "":
-		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
+		return render.Advice{Remedy: model.Advise(u.valuesRemedy(causes) + ", or review the change and approve it")}
 	case causes.Has(partial.Assumed) && u.rel.HasValuesOutsideGit:
-		return render.Advice{Remedy: model.RealValuesAdvice, MayBeUnrelated: true}
+		return render.Advice{Remedy: model.Advise(model.RealValuesAdvice), MayBeUnrelated: true}
 	}
-	return render.Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}
+	return render.Advice{Remedy: model.AdviseReview(), MayBeUnrelated: true}
 }
 
 // untracedAdvice is for a release whose unknown values the evaluator could not follow. With fewer of
@@ -62,11 +62,11 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 func (rel *Release) untracedAdvice() render.Advice {
 	switch {
 	case rel.ValuesRemedy != "":
-		return render.Advice{Remedy: rel.ValuesRemedy + ", or review the change and approve it"}
+		return render.Advice{Remedy: model.Advise(rel.ValuesRemedy + ", or review the change and approve it")}
 	case rel.OrderRemedy != "":
-		return render.Advice{Remedy: model.ReviewAdvice + "; to leave fewer values unknown in later changes, " + rel.OrderRemedy + ", unless they must override the others"}
+		return render.Advice{Remedy: model.AdviseReview().FollowedBy("; to leave fewer values unknown in later changes, " + rel.OrderRemedy + ", unless they must override the others")}
 	}
-	return render.Advice{Remedy: model.ReviewAdvice, MayBeUnrelated: true}
+	return render.Advice{Remedy: model.AdviseReview(), MayBeUnrelated: true}
 }
 
 // valuesRemedy is empty unless a source of values that cannot be read is among the causes.

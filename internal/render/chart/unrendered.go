@@ -30,7 +30,7 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, su
 	}
 	if limit := u.rendered.Failures.WithAllAPIs; limit != "" && isMachineNeedingAPIs(d) {
 		gap.Reason += " (with all APIs served, " + limit + ")"
-		gap.Advice = render.Advice{Remedy: model.ReviewAdvice + "; if the cluster lacks those APIs, list its own with --api-versions instead"}
+		gap.Advice = render.Advice{Remedy: model.AdviseReview().FollowedBy("; if the cluster lacks those APIs, list its own with --api-versions instead")}
 	}
 	if u.rel.Source != nil { // The chart is in git.
 		gap.Position = model.Position{File: template, Line: 1}

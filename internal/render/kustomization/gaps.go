@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -24,7 +25,7 @@ func (b *folderBuild) supplyOmittedPart(part omittedPart) (gap render.Gap, missi
 		return render.Gap{}, false
 	case errors.Is(err, errUnrelated): // the user said with --unrelated that it has no machines
 		gap = unsupportedGap(part.omission)
-		gap.Advice.Remedy = render.DownloadIt
+		gap.Advice.Remedy = model.Advise(render.DownloadIt)
 	case b.isInvalidValuesFile(part.omission, err):
 		gap = render.NewGap(err.Error(), "repair the file")
 		gap.Err = kustomize.ErrUnreadableFile
@@ -59,7 +60,7 @@ func unsupportedGap(o kustomize.Omission) render.Gap {
 	gap := render.UnsupportedGap(o.Reason.String())
 	gap.Name = o.Name
 	if o.Missing {
-		gap.Advice.Remedy = "commit that file, or remove its entry from the kustomization"
+		gap.Advice.Remedy = model.Advise("commit that file, or remove its entry from the kustomization")
 	}
 	return gap
 }
@@ -125,7 +126,7 @@ func (b *folderBuild) mayBeTemplate(file string) bool {
 // Unavailable if the failure may occur only here. omitted are the gaps of the parts that it lacked.
 func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) render.Gap {
 	gap := render.BrokenGap(err).AsFailedBuild()
-	gap.Advice.Remedy = "repair the file"
+	gap.Advice.Remedy = model.Advise("repair the file")
 	kustomizeRan := b.plan.Err == nil
 	// A chart that was supplied may have other objects in the real build, but that makes no file readable.
 	onlyAFileIsUnreadable := len(omitted) == 0 && errors.Is(err, kustomize.ErrUnreadableFile)
@@ -145,7 +146,7 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 		gap.Err = omitted[0].Err
 	}
 	if lacksRemotePatch {
-		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source URL=PATH"
+		gap.Advice.Remedy = model.Advise("run with --fetch to download what is missing, or give a local copy with --source URL=PATH")
 	}
 	return gap
 }

@@ -46,7 +46,7 @@ func planClusterDeployment(r *render.Recipe) {
 		unrenderedGap.Digests.Inputs = manifest.Hash(append(r.RecordedInputs(), digestOfUnknownValues)...)
 		// Earlier releases did not look for the chart, so it stays out of the digest that approvals store.
 		origin = findTemplateChartOutsideApproval(r, rel)
-		unrenderedGap.Advice.Remedy += origin.remedy
+		unrenderedGap.Advice.Remedy = unrenderedGap.Advice.Remedy.FollowedBy(origin.remedy)
 	}
 	if rel.Chart == nil {
 		r.Immediate = true // without a chart, the steps are cheap enough to always run
@@ -187,7 +187,8 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 		}
 	}
 
-	gap := render.NewGap("the effect of its fields other than template, config and services is unknown", model.ReviewAdvice)
+	gap := render.Gap{Reason: "the effect of its fields other than template, config and services is unknown"}
+	gap.Advice.Remedy = model.AdviseReview()
 	gap.Cause = render.MattersIfChanged
 	gap.Extent = render.OnlyFields // they may alter the rendered objects, but add none
 	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(parts)...)

@@ -39,7 +39,7 @@ func recordUnsupported(r *render.Recipe) render.Gap {
 	gap.Name = cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text()) // --unrelated matches this name.
 	gap.MayRead.Objects = otherInputs(def)
 	if kinds.RoleOf(def.GroupKind()) == kinds.Product { // The kind is known to make machines.
-		gap.Advice.Remedy = model.ReviewAdvice + ", because " + kinds.Manager(def.GroupKind()) + " creates machines from this object"
+		gap.Advice.Remedy = model.AdviseReview().FollowedBy(", because " + kinds.Manager(def.GroupKind()) + " creates machines from this object")
 		gap.Advice.MayBeUnrelated = false
 	}
 	return gap

@@ -35,7 +35,7 @@ func (s Setup) releaseNote(survey Survey) string {
 		return releasesNote(s.Releases)
 	case survey.hasOnlyValuesFiles():
 		return "No Kustomization, HelmRelease or Application reads " + lists.JoinAtMost(survey.unreadValues, maxFiles) + ", so an edit of such a file fails the gate. For " +
-			s.UnusedValuesFile + ": " + evaluate.DeclareRelease(s.UnusedValuesFile) + "."
+			s.UnusedValuesFile + ": " + evaluate.DeclareRelease(s.UnusedValuesFile).String() + "."
 	}
 	return ""
 }

@@ -29,7 +29,7 @@ func (s *Survey) addRenderProblems(u *target.Unit, all []*render.Unit, mask func
 		if glob := proposedGlob(u.Unit, problem, all); glob != "" && mask(glob) == glob {
 			part.unrelatedGlob = glob
 			if part.repair != "" {
-				part.repair = mask(problem.Advice.Remedy) // Another step is about --unrelated.
+				part.repair = mask(problem.Advice.Remedy.String()) // Another step is about --unrelated.
 			}
 		}
 		s.Unreadable = append(s.Unreadable, part)

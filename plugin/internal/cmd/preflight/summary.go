@@ -65,9 +65,14 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 	return s
 }
 
-// mayAdviseFlag is true for the limit on machines, and for a release or file that could not be evaluated.
+// mayAdviseFlag reports whether the advice of a finding may name a flag of check. It may for the limit on
+// machines, and for a release or file that could not be evaluated.
 func mayAdviseFlag(f *model.Finding) bool {
-	return f.Rule == ruleid.TooMany || (f.RepeatedNote != "" && f.Fix != nil && f.Fix.Description != model.ReviewAdvice)
+	if f.RepeatedNote == "" || f.Fix == nil {
+		return f.Rule == ruleid.TooMany
+	}
+	advisesOnlyReview := len(f.Fix.Remedies) == 1 && f.Fix.Remedies[0].Kind == model.RemedyReview
+	return !advisesOnlyReview
 }
 
 // acceptCommand returns the command that ends the advice of a prediction.

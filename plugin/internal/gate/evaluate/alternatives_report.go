@@ -113,7 +113,7 @@ func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, mgmt manageme
 				r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
 			}
 			about := cmp.Or(mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout)), syncplan.LastManifest(r.definition))
-			v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: reviewAdvice})
+			v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: model.ReviewAdvice})
 		}
 		if isListed {
 			pools[i] = r.pool

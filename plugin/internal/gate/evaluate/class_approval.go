@@ -36,10 +36,10 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		return changes
 	}
 
-	how := "run with --fetch, or " + reviewAdvice
+	how := "run with --fetch"
 	mayBeDeclaredUnrelated := func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.Advice.MayBeUnrelated }
 	if slices.ContainsFunc(gaps, mayBeDeclaredUnrelated) {
-		how = "run with --fetch, use --unrelated to name those that create no machines, or " + reviewAdvice
+		how = "run with --fetch, use --unrelated to name those that create no machines"
 	}
 
 	class := edits[0].Object // if several classes are edited, the request names the first
@@ -49,7 +49,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: managementClusterFolder,
 		Object: class, ManagementCluster: edits[0].ManagementCluster, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and Clusters that use it may be defined in %s, which were not rendered", class.Kind, class.Name, lists.JoinAtMost(names, 3)),
-		How:     how,
+		How:     how, OrReview: true,
 	}}
 
 	// Every unit keeps its entry in the report, but only the first needs an approval: the joined one.

@@ -112,8 +112,6 @@ func sortChanges(changes []Change) []Change {
 // unaccountedID is the ID of the "not evaluated" notes for unaccounted changes.
 const unaccountedID = "unaccounted"
 
-const reviewAdvice = model.ReviewAdvice
-
 // describeChanges returns findings and notes for the changes that were not evaluated, whether or not a
 // gate is set.
 func describeChanges(changes []Change) (out model.Result) {
@@ -132,7 +130,7 @@ func describeChanges(changes []Change) (out model.Result) {
 			if c.object.GroupKind() == manifest.ClusterClass {
 				id = "input" // earlier releases used this ID
 			}
-			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.needed.request.How})
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.needed.how()})
 		}
 	}
 	return out

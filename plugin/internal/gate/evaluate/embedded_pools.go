@@ -122,7 +122,7 @@ func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Chang
 		entry.object = inventory.ObjectWithOnlyName(ref)
 		request := approvalRequest{
 			Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
-			Message: entry.Title() + ": " + reason, Note: reason, How: reviewAdvice,
+			Message: entry.Title() + ": " + reason, Note: reason, OrReview: true,
 			Digest: removalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
 		}
 		entry.needed = &neededApproval{request: request}

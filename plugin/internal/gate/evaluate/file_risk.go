@@ -44,7 +44,7 @@ func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
 func (d scriptInputDetector) unrenderedEditRisk(file pipeline.ChangedFile, object, whyUnseen string) *fileRisk {
 	return &fileRisk{
 		reason: "this file changes " + object + ", but " + whyUnseen,
-		how:    d.howToEvaluate(file) + ", or leave the file out with --ignore if it affects no machines",
+		how:    model.Advise(d.howToEvaluate(file) + ", or leave the file out with --ignore if it affects no machines"),
 	}
 }
 
@@ -58,7 +58,7 @@ func (d scriptInputDetector) howToEvaluate(file pipeline.ChangedFile) string {
 	}
 	switch {
 	case len(objectsOf(after)) == 0, after.Err != nil:
-		return reviewAdvice
+		return model.ReviewAdvice
 	case slices.ContainsFunc(after.Objects, isRedefinition):
 		return "make the edit in the manifest that already defines the object; if you apply this file yourself, check it with -f FILE --base live"
 	}

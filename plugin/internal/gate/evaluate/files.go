@@ -114,7 +114,7 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 
 	entry.needed = &neededApproval{request: approvalRequest{
 		Kind: "File", Name: name, Position: model.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
-		Message: name + ": " + entry.Reason, How: c.risk.how,
+		Message: name + ": " + entry.Reason, How: c.risk.how.Text, OrReview: c.risk.how.OrReview,
 	}}
 	entry.Note = entry.needed.note()
 	return entry

@@ -79,20 +79,24 @@ func EndangersMorePools(first, second []Gap) bool {
 	})
 }
 
-// KeepNamespacesAdvice is for a change that may delete the Namespace of pools. No further input would let it pass.
-const KeepNamespacesAdvice = "keep each Namespace that has pools, or " + model.ReviewAdvice
+// MayDeletePoolNamespace reports whether the change may delete the Namespace of pools, and no further input
+// would let it pass.
+func (g Gap) MayDeletePoolNamespace() bool {
+	return g.risks.blocksDespiteUnrelated && len(g.risks.namespaces) > 0 && !hasGeneratedApplications(g.Unit)
+}
 
-// adviceForRisks does not offer --unrelated, which would either fail or hide the risk.
+// adviceForRisks returns the advice for a gap that endangers the pools of other units. It does not offer
+// --unrelated, which would either fail or hide the risk.
 func adviceForRisks(g Gap) render.Advice {
 	switch {
 	case hasGeneratedApplications(g.Unit):
 		return g.Advice
 	case !g.risks.blocksDespiteUnrelated:
-		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, model.ReviewAdvice))
-	case len(g.risks.namespaces) > 0:
-		return render.FinalAdvice(KeepNamespacesAdvice)
+		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, model.AdviseReview()))
+	case g.MayDeletePoolNamespace():
+		return render.FinalAdvice(model.AdviseOrReview("keep each Namespace that has pools"))
 	}
-	return render.FinalAdvice(model.ReviewAdvice)
+	return render.FinalAdvice(model.AdviseReview())
 }
 
 // poolNamespacesAssumedDeleted lists the Namespaces with pools that a changed unit may contain, unless rendering

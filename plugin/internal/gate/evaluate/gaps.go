@@ -123,7 +123,7 @@ func (f *gapFinder) collectFromIntermediateStates() {
 		gap := render.Gap{
 			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: state.Gap.Bounds, Excluded: u.Excluded || state.Gap.Excluded,
 			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + state.Gap.Reason,
-			Advice:  render.FinalAdvice(stepsAdvice),
+			Advice:  render.FinalAdvice(model.Advise(stepsAdvice)),
 			Digests: render.GapDigests{Inputs: model.IntermediateStateNoteID},
 		}
 		coversIt := func(g Gap) bool {

@@ -31,13 +31,13 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		case f.removesTemplate(u, gap):
 			gap.Kind = render.OrdinaryGap // the rules for an edited template do not apply to a removed one
 			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
-			gap.Advice.SetText(u.ReviewAdvice())
+			gap.Advice.SetFinal(u.ReviewAdvice())
 			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
 		case isClosedByChange(u, gap):
-			gap.Advice = render.Advice{Remedy: render.MergeItFirst}
+			gap.Advice = render.Advice{Remedy: model.Advise(render.MergeItFirst)}
 		}
 		if gap.StopsBuild() && f.cloneLacksLastBuild(u) {
-			gap.Advice = render.Advice{Remedy: render.CloneHistory}
+			gap.Advice = render.Advice{Remedy: model.Advise(render.CloneHistory)}
 		}
 		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
 		g.coveringDigest = f.digestWithoutDownloads(g)
@@ -64,7 +64,7 @@ func (f *gapFinder) remainsInHead(base *target.Unit, gap render.Gap) bool {
 // been followed already. Advice to download or to render stays valid, because it serves both revisions.
 func isClosedByChange(base *target.Unit, gap render.Gap) bool {
 	needsDownload := fetch.IsUnavailable(gap.Err) || gap.Kind != render.OrdinaryGap
-	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == model.RenderAdvice {
+	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == model.Advise(model.RenderAdvice) {
 		return false
 	}
 	return !slices.ContainsFunc(headVersionOf(base).Gaps, func(inHead render.Gap) bool { return inHead.Reason == gap.Reason })

@@ -52,15 +52,17 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult, controll
 // approvalFor describes the approval that lets a change with an unknown effect pass.
 func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, entry Change) *neededApproval {
 	o := c.object()
+	advice := c.advice()
 	needed := &neededApproval{
 		coveredBy: r.requestOfDeliveringUnit(mgmt, c),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
-			Target:  entry.Target, // A management cluster is named by its folder in the repository.
-			Message: entry.Title() + ": " + entry.Reason,
-			Note:    entry.Reason,
-			How:     c.advice(),
-			Digest:  r.digest(mgmt, c),
+			Target:   entry.Target, // A management cluster is named by its folder in the repository.
+			Message:  entry.Title() + ": " + entry.Reason,
+			Note:     entry.Reason,
+			How:      advice.Text,
+			OrReview: advice.OrReview,
+			Digest:   r.digest(mgmt, c),
 		},
 	}
 	needed.request.ManagementCluster = entry.managementCluster
@@ -89,22 +91,22 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 // advice says what to do about an unknown effect. An edited class or template is judged through the pools
 // that use it, so adding those helps. That is not so for a template that Carvel's kapp creates under a new name,
 // nor for a field of a Cluster whose effect no rule knows.
-func (c *objectChange) advice() string {
+func (c *objectChange) advice() model.Advice {
 	if c.relation == possibleInput {
-		return "supply the missing source with --fetch and its login, or with --source URL=PATH"
+		return model.Advise("supply the missing source with --fetch and its login, or with --source URL=PATH")
 	}
 	if c.action == deleted && c.referrers == currentReferrers {
 		restore := "restore " + c.object().Kind + " " + c.object().Name
 		if c.relation != configuresNodes { // Replacing an AWSCluster, for example, would destroy its network.
-			return restore
+			return model.Advise(restore)
 		}
-		return restore + ", or change the references to it in the same commit"
+		return model.Advise(restore + ", or change the references to it in the same commit")
 	}
 	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools() && c.harmIfApplied == ""
 	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
-		return "use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo
+		return model.Advise("use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo)
 	}
-	return reviewAdvice
+	return model.AdviseReview()
 }
 
 // classEditsOfUnits returns the edited ClusterClasses and templates that another approval covers. If a

@@ -72,7 +72,7 @@ func mayExplain(note model.NotEvaluated, n predict.Change) bool {
 func adviceForUnknownNodePool(mgmt management.Cluster, n predict.Change) string {
 	old := mgmt.FindInBase(verdict.NodePoolOf(n))
 	if old == nil || management.CameFromAPIServer(old) || n.Field != "" {
-		return reviewAdvice
+		return model.ReviewAdvice
 	}
 	return "use --base live, because the answer may depend on the NodePool's state in the cluster"
 }

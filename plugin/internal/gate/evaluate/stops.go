@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -53,7 +54,7 @@ func (f *gapFinder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) 
 		Bounds:   render.Bounds{Extent: render.OnlyFields}, // and lacks no object.
 		Digests:  render.GapDigests{Inputs: digestOfStops(stops)},
 		Reason:   stop.Reason.String(),
-		Advice:   render.FinalAdvice(stop.How + ", or approve the change if " + stop.Unless),
+		Advice:   render.FinalAdvice(model.Advise(stop.How + ", or approve the change if " + stop.Unless)),
 	}
 	describe := func(gap render.Gap) string { return u.String() + " may not build: " + gap.Reason }
 	f.add(Gap{Gap: gap, Unit: u, Changed: true, approvalDigest: gapApprovalDigest(u, gap)}, describe)

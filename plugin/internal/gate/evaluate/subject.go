@@ -31,7 +31,12 @@ type neededApproval struct {
 
 // note returns the entry for the report's list of what was not evaluated.
 func (s *neededApproval) note() *model.NotEvaluated {
-	return &model.NotEvaluated{ID: unaccountedID, Because: s.request.Message, How: s.request.How}
+	return &model.NotEvaluated{ID: unaccountedID, Because: s.request.Message, How: s.how()}
+}
+
+// how returns the request's advice as one sentence.
+func (s *neededApproval) how() string {
+	return model.Advice{Text: s.request.How, OrReview: s.request.OrReview}.String()
 }
 
 // applicationSetKey returns the key of the ApplicationSet whose approval covers an Application, or "".

@@ -75,9 +75,10 @@ func unitEntryForGap(g Gap) Change {
 	if !g.Blocks() {
 		return c
 	}
+	advice := g.Advice.Final()
 	c.needed = &neededApproval{request: approvalRequest{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
-		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
+		Message: g.Message, How: advice.Text, OrReview: advice.OrReview, Digest: g.approvalDigest, Position: g.Position,
 	}}
 	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
 	if g.coveringDigest != "" {

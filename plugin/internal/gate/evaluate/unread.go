@@ -26,7 +26,8 @@ import (
 
 // fileRisk says why a file whose edit shows in no output may reach a machine, and what the user can do.
 type fileRisk struct {
-	reason, how string
+	reason string
+	how    model.Advice
 }
 
 // scriptInputDetector looks for those signs. Its function fields compute their results when first needed.
@@ -64,7 +65,7 @@ func (d scriptInputDetector) riskOfUnreferencedFile(name string) *fileRisk {
 	if embedded := file.EmbeddedManifests(); len(embedded) > 0 {
 		return &fileRisk{
 			reason: "the text of this file contains the manifest of a " + cmp.Or(embedded[0].Kind, "pool") + ", but " + nothingReads + " the file",
-			how:    model.RenderAdvice + "; or leave the file out with --ignore if it affects no machines",
+			how:    model.Advise(model.RenderAdvice + "; or leave the file out with --ignore if it affects no machines"),
 		}
 	}
 	if found := d.riskFromSharedKey(name, anyUnit); found != nil {
@@ -82,14 +83,14 @@ func (d scriptInputDetector) riskThroughYtt(name string) *fileRisk {
 	if reason == "" {
 		return nil
 	}
-	return &fileRisk{reason: reason, how: "render both revisions with ytt, and " + model.CompareRenderedAdvice + "; or leave the file out with --ignore if it affects no machines"}
+	return &fileRisk{reason: reason, how: model.Advise("render both revisions with ytt, and " + model.CompareRenderedAdvice + "; or leave the file out with --ignore if it affects no machines")}
 }
 
 // riskAsHelmValues adds the consequence and the remedy to the evidence against a values file.
 func (d scriptInputDetector) riskAsHelmValues(name, evidence string) *fileRisk {
 	reason := evidence + ". If you install a cluster with this file, for example from a script, the change might replace machines"
 	if !d.change.Files[name].InHead() { // the setting `releases` cannot name a removed file
-		return &fileRisk{reason: reason, how: "find out what happens to any cluster that was installed with the removed file, and then approve the change"}
+		return &fileRisk{reason: reason, how: model.Advise("find out what happens to any cluster that was installed with the removed file, and then approve the change")}
 	}
 	return &fileRisk{reason: reason, how: DeclareRelease(name, d.unreferencedValuesFiles()...)}
 }

@@ -28,9 +28,6 @@ func remediesOf(f *model.Finding) []model.Remedy {
 	case len(f.Fix.Remedies) > 0:
 		return lists.Filter(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind != model.RemedyFollowNotes })
 	}
-	if first, endsInReview := strings.CutSuffix(f.Fix.Description, ", or "+model.ReviewAdvice); endsInReview {
-		return []model.Remedy{{Text: first}, {Text: model.ReviewAdvice}}
-	}
 	return []model.Remedy{{Text: f.Fix.Description}}
 }
 
@@ -46,7 +43,7 @@ func leadingRemedy(f *model.Finding) (_ model.Remedy, found bool) {
 }
 
 func isPartOfOffer(r model.Remedy) bool {
-	return r.Kind == model.RemedyApprove || r.Kind == model.RemedyRevert || r.Text == model.ReviewAdvice
+	return r.Kind == model.RemedyApprove || r.Kind == model.RemedyRevert || r.Kind == model.RemedyReview
 }
 
 // otherRemedies returns those that are no step of their own.

@@ -29,7 +29,7 @@ func breaksBuild(r *evaluate.Result) bool {
 // isUnrenderable reports whether a part fails the gate, and no further input would let the plugin render it.
 func isUnrenderable(g evaluate.Gap) bool {
 	kinds := []render.GapKind{render.ToolNotRun, render.LimitReached, render.FolderRemoved}
-	needsSeparateChanges := g.Advice.Remedy == render.MergeItFirst || g.Digests.Inputs == model.IntermediateStateNoteID
-	needsEdit := g.Cause == render.Broken || g.Advice.Text() == evaluate.KeepNamespacesAdvice
+	needsSeparateChanges := g.Advice.Remedy == model.Advise(render.MergeItFirst) || g.Digests.Inputs == model.IntermediateStateNoteID
+	needsEdit := g.Cause == render.Broken || g.MayDeletePoolNamespace()
 	return g.Blocks() && (needsEdit || needsSeparateChanges || slices.Contains(kinds, g.Kind))
 }
