@@ -233,6 +233,9 @@ func (gap Gap) AsFailedBuild() Gap {
 	return gap
 }
 
+// LeavesOutputUsable reports whether the gap leaves its unit with usable output, as a skipped template does.
+func (gap Gap) LeavesOutputUsable() bool { return gap.Cause == MattersIfChanged }
+
 // StopsBuild reports whether a gap keeps the files of its unit from being rendered.
 func (gap Gap) StopsBuild() bool {
 	switch {

@@ -56,7 +56,7 @@ func DependsOn(u, other *Unit) bool {
 func (u *Unit) sharesFluxWith(other *Unit) bool {
 	own := Key{Folder: u.Environment}
 	others := Key{Folder: other.Environment}
-	return own.Contains(others) || others.Contains(own)
+	return own.MayBeSame(others)
 }
 
 // dependencies indexes the dependsOn relations of one side of the change.

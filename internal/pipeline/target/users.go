@@ -21,7 +21,7 @@ type user struct {
 }
 
 func (u user) mayRead(e *Entry) bool {
-	return u.target.Contains(e.Target) || e.Target.Contains(u.target)
+	return u.target.MayBeSame(e.Target)
 }
 
 // userIndex has the users that the head defines.

@@ -51,7 +51,7 @@ func (n neededObjects) includes(link kinds.Link) bool {
 // mayBeUndelivered reports whether an object in a cluster, under another name, may be one that git seems to lack.
 func (n neededObjects) mayBeUndelivered(o *render.Object, cluster target.Key) bool {
 	return slices.ContainsFunc(n.undelivered[o.Kind], func(lacking neededObject) bool {
-		return lacking.Namespace == o.Namespace && mayBeSameTarget(lacking.cluster, cluster)
+		return lacking.Namespace == o.Namespace && lacking.cluster.MayBeSame(cluster)
 	})
 }
 
@@ -61,7 +61,7 @@ func (n neededObjects) mayChangeWith(addOn *target.Unit) bool {
 		return n.includes(link) || link.Name == render.ComputedName && len(n.undelivered[link.Kind]) > 0
 	}
 	return slices.ContainsFunc(addOn.Gaps, func(gap render.Gap) bool {
-		return render.IsUntracedAddOn(gap) && !hasEqualGap(addOn.OtherSide, gap) && slices.ContainsFunc(gap.Listed, mayBeNeeded)
+		return render.IsUntracedAddOn(gap) && !addOn.OtherSide.HasEqualGap(gap) && slices.ContainsFunc(gap.Listed, mayBeNeeded)
 	})
 }
 
@@ -77,7 +77,7 @@ func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neede
 	inHead := findDeliveries(change.Units.Head)
 	addPools := func(units []*target.Unit, delivered deliveries) {
 		for _, u := range target.DeliveredUnits(units) {
-			reachesPool := func(to target.Key) bool { return mayBeSameTarget(to, u.Target) }
+			reachesPool := func(to target.Key) bool { return to.MayBeSame(u.Target) }
 			for _, o := range u.Objects {
 				for _, ref := range namespaceAndConfigMapsOf(o.Object, machineKinds) {
 					needed.add(neededObject{Reference: ref, cluster: u.Target}, slices.ContainsFunc(delivered[ref], reachesPool))

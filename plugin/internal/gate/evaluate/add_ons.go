@@ -16,7 +16,7 @@ import (
 // unmarked stand-ins for hidden values, so the caller must render them again before it calls Run. Whatever then
 // fails the gate has the same findings and digests as if no add-on had been left untraced.
 func AddOnsToTrace(change *pipeline.Change, machineKinds []kinds.Link) []*render.Unit {
-	addOns := lists.Filter(headAndBaseUnits(change), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn) })
+	addOns := lists.Filter(change.Units.HeadAndBase(), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn) })
 	if len(addOns) == 0 {
 		return nil
 	}
@@ -31,10 +31,10 @@ func AddOnsToTrace(change *pipeline.Change, machineKinds []kinds.Link) []*render
 	var units []*render.Unit
 	for _, u := range addOns {
 		// A changed gap blocks if it lists, for example, the values Secret of a release with pools.
-		blocks := slices.ContainsFunc(blocking, func(g Gap) bool { return isVersionOf(g.Unit, u) })
-		mayBeDeleted := inBothRevisions(u) && !u.DeletionRisk.IsZero()
+		blocks := slices.ContainsFunc(blocking, func(g Gap) bool { return g.Unit.IsVersionOf(u) })
+		mayBeDeleted := u.InBothRevisions() && !u.DeletionRisk.IsZero()
 		objects := u.Objects
-		if inBothRevisions(u) {
+		if u.InBothRevisions() {
 			objects = slices.Concat(objects, u.OtherSide.Objects) // A cluster has them under their real names.
 		}
 		isUsed := slices.ContainsFunc(objects, readers.mayRead) || slices.ContainsFunc(objects, needed.has)
@@ -57,7 +57,7 @@ type objectReaders struct {
 func findReaders(change *pipeline.Change, machineKinds []kinds.Link) objectReaders {
 	r := objectReaders{machineKinds: machineKinds, inMachineSpecs: map[string]bool{}}
 	objects := storedObjects(change)
-	for _, u := range headAndBaseUnits(change) {
+	for _, u := range change.Units.HeadAndBase() {
 		for _, o := range u.Objects {
 			objects = append(objects, o.Object)
 		}

@@ -94,7 +94,7 @@ func (d *unitDigests) repairedFolder(folder, key string) []approval.Supplement {
 		return nil
 	}
 	for _, base := range d.change.Units.Base {
-		isUnpairedFolder := !inBothRevisions(base) && !isControllerManaged(base)
+		isUnpairedFolder := !base.InBothRevisions() && !base.IsControllerManaged()
 		if !isUnpairedFolder || !base.IsUnbuilt() || base.Environment != folder || base.Key() != key {
 			continue
 		}
@@ -111,8 +111,8 @@ func (d *unitDigests) repairedFolder(folder, key string) []approval.Supplement {
 func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
 	inHead := u.Supplements()
 	inBase := map[string]string{}
-	if inBothRevisions(u) {
-		inBase = baseVersionOf(u).Supplements()
+	if u.InBothRevisions() {
+		inBase = u.BaseVersion().Supplements()
 	}
 	var out []approval.Supplement
 	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
@@ -124,7 +124,7 @@ func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
 // filesThatMayBeRead covers the files that a unit owns: it names them or has them in its folder, but
 // rendering did not read them. The real tool may.
 func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
-	base := baseVersionOf(u)
+	base := u.BaseVersion()
 	if base == nil {
 		return nil
 	}
@@ -167,7 +167,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 // isUnevaluatedFile reports whether a gap is a skipped file, such as pool.yaml.j2, in a chart or folder that
 // otherwise renders, and that no Flux or Argo CD object applies.
 func isUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
-	return !isControllerManaged(u) && leavesOutputUsable(gap)
+	return !u.IsControllerManaged() && gap.LeavesOutputUsable()
 }
 
 // losesFile reports whether the change removes an unevaluated file of a unit.
@@ -186,12 +186,12 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 // with them. Each is a gap of the kind UnusedValues. The main digest covers only the first that is edited or
 // removed, so each of those gets a supplement.
 func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
-	if !inBothRevisions(u) || !d.change.ComparesRevisions() {
+	if !u.InBothRevisions() || !d.change.ComparesRevisions() {
 		return nil
 	}
 	var out []approval.Supplement
-	for _, unrendered := range baseVersionOf(u).Gaps {
-		if unrendered.Kind != render.UnusedValues || hasEqualGap(u, unrendered) {
+	for _, unrendered := range u.BaseVersion().Gaps {
+		if unrendered.Kind != render.UnusedValues || u.HasEqualGap(unrendered) {
 			continue
 		}
 		name := d.change.WithoutRevision(unrendered.File)

@@ -29,7 +29,7 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.failsInClusterToo(g.Unit, g.Gap) {
 		return false
 	}
-	if !inBothRevisions(g.Unit) && slices.Contains(f.change.Units.Head, g.Unit) {
+	if !g.Unit.InBothRevisions() && slices.Contains(f.change.Units.Head, g.Unit) {
 		return false // the change adds something that does not build
 	}
 	otherRevision := g.Unit.OtherSide
@@ -76,7 +76,7 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
 	namesChartOrURL := gap.Name != ""
 	isSkippedRemotePart := namesChartOrURL && !gap.StopsBuild() // the rest of the unit builds without it
-	if !isSkippedRemotePart || !inBothRevisions(u) {
+	if !isSkippedRemotePart || !u.InBothRevisions() {
 		return false
 	}
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
@@ -105,10 +105,10 @@ func (f *gapFinder) isOldDanglingReference(u *target.Unit, gap render.Gap) bool 
 		return false
 	case slices.Contains(f.change.Units.Base, u):
 		return true // u is the revision before the change
-	case isAddedUnit(u):
+	case u.IsAdded():
 		return false
-	case !isControllerManaged(u):
+	case !u.IsControllerManaged():
 		return false // without a controller, a script may generate the file before the build
 	}
-	return slices.ContainsFunc(baseVersionOf(u).Gaps, func(old render.Gap) bool { return old.Name == gap.Name })
+	return slices.ContainsFunc(u.BaseVersion().Gaps, func(old render.Gap) bool { return old.Name == gap.Name })
 }

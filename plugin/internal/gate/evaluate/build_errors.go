@@ -19,7 +19,7 @@ func (f *gapFinder) isFatal(g Gap) bool {
 	isStream := u.File == "" && u.Name == "" // plain manifests, which have no build to break
 	failsInClusterToo := g.Cause.FailsForReal()
 	switch {
-	case g.Excluded, leavesOutputUsable(g.Gap):
+	case g.Excluded, g.LeavesOutputUsable():
 		return false
 	case f.change.KustomizeFlagGiven && u.Kind == string(discover.Kustomize):
 		return true // With -k, the user has asked for exactly this build.
@@ -28,8 +28,8 @@ func (f *gapFinder) isFatal(g Gap) bool {
 		return true
 	case !g.Changed:
 		return false
-	case inBothRevisions(u) && !isStream:
-		renderedBefore := !failedToRender(baseVersionOf(u))
+	case u.InBothRevisions() && !isStream:
+		renderedBefore := !failedToRender(u.BaseVersion())
 		return failsInClusterToo && renderedBefore
 	case failsInClusterToo && f.breaksExistingDefinition(u):
 		return true
@@ -58,7 +58,7 @@ func (f *gapFinder) breaksExistingDefinition(u *target.Unit) bool {
 // errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
 func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
-	existed := inBothRevisions(u) || f.breaksExistingDefinition(u)
+	existed := u.InBothRevisions() || f.breaksExistingDefinition(u)
 	if existed && gap.Cause.FailsForReal() && gap.Kind != render.LimitReached {
 		err.Problem += "; the change does not build" + repairHint(u, gap)
 	}
@@ -91,7 +91,7 @@ func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
 	if f.breaksExistingDefinition(u) {
 		return false
 	}
-	return slices.ContainsFunc(f.change.Units.Head, isControllerManaged)
+	return slices.ContainsFunc(f.change.Units.Head, (*target.Unit).IsControllerManaged)
 }
 
 func (f *gapFinder) userNamed(file string) bool {

@@ -66,7 +66,7 @@ func unitsInBase(o *apply.Outcome) []*target.Unit {
 		units = append(units, rendered.Unit)
 	}
 	for _, rendered := range o.RenderedInHead {
-		units = append(units, baseVersionOf(rendered.Unit))
+		units = append(units, rendered.Unit.BaseVersion())
 	}
 	return units
 }

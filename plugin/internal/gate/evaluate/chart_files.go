@@ -146,7 +146,7 @@ func kindMissingFromOutput(text []byte, output []*model.Object) string {
 // and no output changes with it.
 func isUnusedChartFile(change *pipeline.Change, name string) bool {
 	templatesMayReadIt := false
-	for _, u := range headAndBaseUnits(change) {
+	for _, u := range change.Units.HeadAndBase() {
 		if !slices.Contains(u.InputFiles, name) {
 			continue
 		}

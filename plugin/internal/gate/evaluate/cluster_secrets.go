@@ -31,6 +31,6 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 }
 
 func isGeneratedForClusters(u *target.Unit) bool {
-	isGenerated := isControllerManaged(u) && u.Parent != nil
+	isGenerated := u.IsControllerManaged() && u.Parent != nil
 	return isGenerated && slices.Contains(u.Parent.LookedUpObjects, render.ClusterSecrets)
 }

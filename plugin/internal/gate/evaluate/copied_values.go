@@ -27,7 +27,7 @@ type missingValues struct {
 func findMissingValues(units []*target.Unit) []missingValues {
 	return lists.FlatMap(units, func(u *target.Unit) []missingValues {
 		missing := u.MissingValueSources()
-		if len(missing) == 0 || !inBothRevisions(u) || u.Excluded || u.NotApplied || !u.LeadsToPools() {
+		if len(missing) == 0 || !u.InBothRevisions() || u.Excluded || u.NotApplied || !u.LeadsToPools() {
 			return nil
 		}
 		return lists.Map(missing, func(ref model.Reference) missingValues { return missingValues{ref, u} })

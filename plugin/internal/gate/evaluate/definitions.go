@@ -70,7 +70,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 
 // deletionHazard reports a pruned definition from whose instances a Composition makes pools.
 func (d kindDefinition) deletionHazard() *objectChange {
-	if !isControllerManaged(d.outcome.RenderedInBase[0].Unit) {
+	if !d.outcome.RenderedInBase[0].Unit.IsControllerManaged() {
 		return nil // kubectl does not prune a definition that was only removed from a folder
 	}
 
@@ -130,7 +130,7 @@ func (d kindDefinition) instances() []*apply.Outcome {
 // Crossplane is not run here, so such a Composition is a unit whose unrendered output may have pools.
 func (d kindDefinition) composition() *target.Unit {
 	for _, u := range d.mgmt.Change.Units.Base {
-		if !isControllerManaged(u) || !target.MayHidePools(u.Unit) {
+		if !u.IsControllerManaged() || !target.MayHidePools(u.Unit) {
 			continue
 		}
 		if manifest.Defines(d.oldManifest(), model.RefKind(u.Definition.Find("spec", "compositeTypeRef"))) {

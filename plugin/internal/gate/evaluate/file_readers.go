@@ -21,10 +21,10 @@ func findFileUses(change *pipeline.Change, gaps []Gap) map[string]fileUse {
 
 	changedGaps := strictestChangedGaps(gaps)
 	uses := map[string]fileUse{}
-	for _, u := range headAndBaseUnits(change) {
+	for _, u := range change.Units.HeadAndBase() {
 		changedGap := cmp.Or(changedGaps[u], changedGaps[u.OtherSide]) // in either revision
 		names := u.InputFiles
-		if changedGap != nil && isControllerManaged(u) { // the edit may be in the Flux or Argo CD object itself
+		if changedGap != nil && u.IsControllerManaged() { // the edit may be in the Flux or Argo CD object itself
 			names = append(slices.Clip(names), u.Position().File)
 		}
 		for _, name := range names {

@@ -28,7 +28,7 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 		return nil
 	}
 	withDefaults := digests.find(scope.Folder, variant.Chart).unit
-	if withDefaults == nil || !inBothRevisions(withDefaults) {
+	if withDefaults == nil || !withDefaults.InBothRevisions() {
 		return nil
 	}
 
@@ -36,7 +36,7 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
 	if !variant.Edited { // The values are unchanged.
 		// Only the chart is edited, so any approval of that edit counts, also one for a gap of the base.
-		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(baseVersionOf(withDefaults)))
+		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(withDefaults.BaseVersion()))
 	}
 
 	// The values file is edited, as in the example. Only an approval of the chart's unused values files
@@ -49,7 +49,7 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 }
 
 func isNewOrChangedGap(chartInHead *target.Unit, gap render.Gap) bool {
-	return !hasEqualGap(baseVersionOf(chartInHead), gap)
+	return !chartInHead.BaseVersion().HasEqualGap(gap)
 }
 
 // digestsBeforeVariants returns the other digests under which the chart of g may have been approved. A chart
@@ -58,7 +58,7 @@ func isNewOrChangedGap(chartInHead *target.Unit, gap render.Gap) bool {
 func digestsBeforeVariants(g Gap) []string {
 	head := g.Unit
 	if g.InBase {
-		head = headVersionOf(g.Unit)
+		head = g.Unit.HeadVersion()
 	}
 	isChart := head != nil && head.Kind == string(discover.Chart)
 	if !isChart {

@@ -27,7 +27,7 @@ func mayHaveWholeUnitApprovals(change *pipeline.Change) bool {
 	if change.Units == nil {
 		return false
 	}
-	return slices.ContainsFunc(headAndBaseUnits(change), func(u *target.Unit) bool {
+	return slices.ContainsFunc(change.Units.HeadAndBase(), func(u *target.Unit) bool {
 		return u.Changed() && patchesMissingRemoteBase(u)
 	})
 }
@@ -39,7 +39,7 @@ func (a approver) wholeUnitApprovalOfObject(mgmtFolder string, ref model.Referen
 		return gate.Approval{}
 	}
 	return approvalOfAll(unitsCausingChanges(a.gate.change, mgmtFolder, ref), func(u *target.Unit) gate.Approval {
-		return a.wholeUnitApproval(u, unitSet{})
+		return a.wholeUnitApproval(u, target.UnitSet{})
 	})
 }
 
@@ -52,7 +52,7 @@ func (a approver) wholeUnitApprovalOfRequest(request approvalRequest) gate.Appro
 	units := a.gate.change.Units
 	for _, u := range slices.Concat(units.Head, units.Base) {
 		if isRequestFor(request, u) {
-			return a.wholeUnitApproval(u, unitSet{})
+			return a.wholeUnitApproval(u, target.UnitSet{})
 		}
 	}
 	if request.Object == nil {
@@ -64,7 +64,7 @@ func (a approver) wholeUnitApprovalOfRequest(request approvalRequest) gate.Appro
 // wholeUnitApproval finds the whole-unit approval of u, a unit of either revision. If the files of u are
 // unchanged, it changes only through the units that define it or supply its values, so their approvals
 // count too. visiting breaks cycles among those units.
-func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Approval {
+func (a approver) wholeUnitApproval(u *target.Unit, visiting target.UnitSet) gate.Approval {
 	if u == nil || visiting[u] {
 		return gate.Approval{}
 	}
@@ -89,7 +89,7 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 // Parent delivers the first, and Providers the others. OtherSide is u in the other revision.
 func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
 	suppliers := append([]*render.Unit{u.Parent}, u.Providers...)
-	if inBothRevisions(u) {
+	if u.InBothRevisions() {
 		suppliers = append(suppliers, u.OtherSide.Parent)
 		suppliers = append(suppliers, u.OtherSide.Providers...)
 	}
@@ -97,7 +97,7 @@ func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
 	var changed []*target.Unit
 	units := a.gate.change.Units
 	for _, other := range slices.Concat(units.Head, units.Base) {
-		if !isVersionOf(other, u) && other.Changed() && slices.Contains(suppliers, other.Unit) {
+		if !other.IsVersionOf(u) && other.Changed() && slices.Contains(suppliers, other.Unit) {
 			changed = append(changed, other)
 		}
 	}
@@ -123,7 +123,7 @@ func (a approver) formerRequests(u *target.Unit) []approvalRequest {
 		return requests
 	}
 
-	if isControllerManaged(head) { // A Flux or Argo CD object defines it, and the approval names that.
+	if head.IsControllerManaged() { // A Flux or Argo CD object defines it, and the approval names that.
 		add(head.ID, head.ApprovalDigest)
 	}
 	// A Kustomization such as flux-system is defined in its own folder. Without building that folder,

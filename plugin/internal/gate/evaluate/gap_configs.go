@@ -59,7 +59,7 @@ func (f *gapFinder) findConfigUses() (uses []configUse) {
 			uses = append(uses, lists.Map(kinds.NodeContent(o), func(ref model.Reference) configUse { return configUse{Reference: ref} })...)
 		}
 	}
-	for _, u := range target.DeliveredUnits(headAndBaseUnits(f.change)) {
+	for _, u := range target.DeliveredUnits(f.change.Units.HeadAndBase()) {
 		uses = append(uses, f.configUsesOfGeneratedPools(u)...)
 	}
 	return lists.Distinct(uses)
@@ -94,7 +94,7 @@ func (f *gapFinder) configsEditedByOtherUnits(appSet *target.Unit) (edited []tar
 			continue
 		}
 		old, changed := e.RenderedInBase[0], e.RenderedInHead[0]
-		mayReachPools := isControllerManaged(changed.Unit) && mayBeSameTarget(target.Key{Folder: appSet.Target.Folder}, target.Key{Folder: e.Target.Folder})
+		mayReachPools := changed.Unit.IsControllerManaged() && target.Key{Folder: appSet.Target.Folder}.MayBeSame(target.Key{Folder: e.Target.Folder})
 		if !mayReachPools || !changed.Unit.Changed() || haveSameContent(old.Object, changed.Object) {
 			continue
 		}

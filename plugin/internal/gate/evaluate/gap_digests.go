@@ -19,11 +19,11 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 	switch {
 	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
 		return manifest.Hash(u.ApprovalDigest, u.ApprovalDigest)
-	case !isControllerManaged(u):
+	case !u.IsControllerManaged():
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
 	case !u.DeletionRisk.IsZero():
 		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
-	case !hasEqualGap(u, gap): // the gap comes from the comparison, not from rendering
+	case !u.HasEqualGap(gap):
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
 	}
 	return u.ApprovalDigest
@@ -32,7 +32,7 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 // baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
 // inputs, which a preflight inside the cluster does not have.
 func baseApprovalDigest(u *target.Unit) string {
-	if !inBothRevisions(u) {
+	if !u.InBothRevisions() {
 		return removalDigest(u.ID)
 	}
 	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)

@@ -20,8 +20,8 @@ func LacksDownload(g Gap) bool {
 // digestWithoutDownloads handles a release whose old chart is missing, as when its host is gone. It returns the
 // digest that a run without the new chart asks for, or "". That run knows even less, so its approval counts.
 func (f *gapFinder) digestWithoutDownloads(inBase Gap) string {
-	head := headVersionOf(inBase.Unit)
-	if head == nil || !isControllerManaged(head) || !LacksDownload(inBase) {
+	head := inBase.Unit.HeadVersion()
+	if head == nil || !head.IsControllerManaged() || !LacksDownload(inBase) {
 		return ""
 	}
 	digest := head.ApprovalDigest

@@ -136,9 +136,9 @@ func (f *gapFinder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) 
 	case u.Kind != manifest.ApplicationSet.Kind, !f.change.HasBase(), f.change.BaseIsPlain():
 		return nil, nil
 	case slices.Contains(f.change.Units.Base, u):
-		return u, headVersionOf(u)
+		return u, u.HeadVersion()
 	}
-	return baseVersionOf(u), u
+	return u.BaseVersion(), u
 }
 
 // compareAppSet returns an empty result, which is not exact, unless u is an ApplicationSet that changes.

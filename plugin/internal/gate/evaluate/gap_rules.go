@@ -93,7 +93,7 @@ func (c gapChange) passesOnlyByOutput() bool {
 // factsOf collects the facts that decide the disposition of a gap.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
-	restIsRendered := leavesOutputUsable(g.Gap)
+	restIsRendered := g.LeavesOutputUsable()
 	return gapChange{
 		reason:            g.Reason,
 		excluded:          g.Excluded,
@@ -109,7 +109,7 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 
 func (f *gapFinder) contentOf(g Gap) gapContent {
 	u := g.Unit
-	addsOrRemovesUnappliedFiles := u.NotApplied && !inBothRevisions(u)
+	addsOrRemovesUnappliedFiles := u.NotApplied && !u.InBothRevisions()
 	mayDeleteAllObjects := !u.DeletionRisk.IsZero()
 	possibleObjectsAreListed := g.Extent == render.OnlyListed
 	switch {
@@ -149,11 +149,11 @@ func (f *gapFinder) isUnusedIfReached(g Gap) bool {
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
 // from the base proves that only if the base is complete, or has other clusters of its kind.
 func (f *gapFinder) isNewCluster(u *target.Unit) bool {
-	isClusterOfProduct := isControllerManaged(u) && kinds.RoleOf(u.Definition.GroupKind()) == kinds.Product
+	isClusterOfProduct := u.IsControllerManaged() && kinds.RoleOf(u.Definition.GroupKind()) == kinds.Product
 	if !isClusterOfProduct {
 		return false
 	}
-	if inBothRevisions(u) || f.change.BaseIsPlain() { // A dump or a live cluster has no units to compare with.
+	if u.InBothRevisions() || f.change.BaseIsPlain() { // A dump or a live cluster has no units to compare with.
 		return false
 	}
 

@@ -99,7 +99,7 @@ func (f *gapFinder) collectFromHead() {
 // collectFromBase runs second. It skips a unit that already fails the gate in the head, by itself or
 // through a parent that was not built, so that one change needs only one approval.
 func (f *gapFinder) collectFromBase() {
-	blocked := unitSet{}
+	blocked := target.UnitSet{}
 	for _, g := range f.found {
 		if g.Blocks() {
 			blocked[g.Unit] = true
@@ -128,7 +128,7 @@ func (f *gapFinder) collectFromIntermediateStates() {
 		}
 		coversIt := func(g Gap) bool {
 			isRepetition := g.Reason == gap.Reason && g.Extent == gap.Extent
-			return isVersionOf(g.Unit, u) && (g.Blocks() || isRepetition)
+			return g.Unit.IsVersionOf(u) && (g.Blocks() || isRepetition)
 		}
 		if u.SelectedOnEitherSide() && !slices.ContainsFunc(f.found, coversIt) {
 			f.addHeadGap(u, gap)
@@ -142,7 +142,7 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	if f.change.ComparesRevisions() || f.change.Prune {
 		return false
 	}
-	return isRemovedUnit(u) && !isControllerManaged(u)
+	return u.IsRemoved() && !u.IsControllerManaged()
 }
 
 // add decides whether a gap passes, and records it.

@@ -19,12 +19,12 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		if f.remainsInHead(u, gap) {
 			continue
 		}
-		if leavesOutputUsable(gap) && !f.baseHidesMachineChange(u, gap) {
+		if gap.LeavesOutputUsable() && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
 		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
 		switch {
-		case isRemovedUnit(u) && isControllerManaged(u) && target.UnbuiltParentInOtherRevision(u) == nil:
+		case u.IsRemoved() && u.IsControllerManaged() && target.UnbuiltParentInOtherRevision(u) == nil:
 			describe = func(gap render.Gap) string {
 				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
 			}
@@ -48,7 +48,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 // remainsInHead reports whether the head still has a gap of the base. If it has fewer equal gaps, those in the
 // files that keep theirs remain.
 func (f *gapFinder) remainsInHead(base *target.Unit, gap render.Gap) bool {
-	head := headVersionOf(base)
+	head := base.HeadVersion()
 	if head == nil {
 		return false
 	}
@@ -64,10 +64,10 @@ func (f *gapFinder) remainsInHead(base *target.Unit, gap render.Gap) bool {
 // been followed already. Advice to download or to render stays valid, because it serves both revisions.
 func isClosedByChange(base *target.Unit, gap render.Gap) bool {
 	needsDownload := fetch.IsUnavailable(gap.Err) || gap.Kind != render.OrdinaryGap
-	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == model.Advise(model.RenderAdvice) {
+	if base.IsRemoved() || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == model.Advise(model.RenderAdvice) {
 		return false
 	}
-	return !slices.ContainsFunc(headVersionOf(base).Gaps, func(inHead render.Gap) bool { return inHead.Reason == gap.Reason })
+	return !slices.ContainsFunc(base.HeadVersion().Gaps, func(inHead render.Gap) bool { return inHead.Reason == gap.Reason })
 }
 
 // removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.

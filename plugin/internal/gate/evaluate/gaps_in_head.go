@@ -19,7 +19,7 @@ import (
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	hasRisks := f.renderedRisks(u).exist() // A Namespace can leave one of two equal folders, and no gap changes.
 	g := Gap{Gap: gap, Unit: u, Changed: hasRisks || f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if leavesOutputUsable(gap) && !hasRisks {
+	if gap.LeavesOutputUsable() && !hasRisks {
 		if !g.Changed || !f.hidesMachineChange(u, gap) {
 			return // The output shows all that the change does to machines.
 		}
@@ -46,7 +46,7 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 }
 
 func (f *gapFinder) classEditsReaching(u *target.Unit) []pipeline.ClassEdit {
-	return lists.Filter(f.classEdits, func(edit pipeline.ClassEdit) bool { return mayBeSameTarget(edit.Target, u.Target) })
+	return lists.Filter(f.classEdits, func(edit pipeline.ClassEdit) bool { return edit.Target.MayBeSame(u.Target) })
 }
 
 // digestWithClassEdits makes another edit of a class need another approval.
@@ -64,10 +64,10 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.isAppliedWrapper(u) {
 		return false
 	}
-	if folderLosesItems(baseVersionOf(u), gap) {
+	if folderLosesItems(u.BaseVersion(), gap) {
 		return true
 	}
-	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
+	return !u.BaseVersion().HasEqualGap(gap) && !isUnchangedBrokenFolder(u, gap)
 }
 
 // isAppliedWrapper reports whether the unit is a ManifestWork or the like that a cluster or dump already has.
@@ -82,9 +82,9 @@ func (f *gapFinder) isAppliedWrapper(u *target.Unit) bool {
 // isUnchangedBrokenFolder reports whether a build error only seems new. In the base, the folder lay unused
 // inside another unit, and was never built. The change removes that unit, so the folder is now built alone.
 func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
-	if isControllerManaged(u) || u.Changed() {
+	if u.IsControllerManaged() || u.Changed() {
 		return false
 	}
-	wasUnused := baseVersionOf(u).NotApplied
+	wasUnused := u.BaseVersion().NotApplied
 	return wasUnused && gap.Cause.FailsForReal()
 }

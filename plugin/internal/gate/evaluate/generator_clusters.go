@@ -41,9 +41,9 @@ func findPoolSets(change *pipeline.Change) (sets []poolSet) {
 	if change.BaseIsPlain() {
 		return nil
 	}
-	selection := sync.OnceValue(func() *selectionIndex { return newSelectionIndex(headAndBaseUnits(change)) })
+	selection := sync.OnceValue(func() *selectionIndex { return newSelectionIndex(change.Units.HeadAndBase()) })
 	for _, u := range change.Units.Base {
-		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && isControllerManaged(u) && inBothRevisions(u)
+		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && u.InBothRevisions()
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
 			sets = append(sets, newPoolSet(u, selection))
 		}
@@ -63,7 +63,7 @@ func newPoolSet(u *target.Unit, selection func() *selectionIndex) poolSet {
 
 // title includes the file, since several management clusters may have a set of this name.
 func (s poolSet) title() string {
-	return s.unit.String() + " (" + headVersionOf(s.unit).Position().File + ")"
+	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
 }
 
 func (s poolSet) usesClusters() bool { return len(s.decisionGenerators)+len(s.clusterGenerators) > 0 }
@@ -91,7 +91,7 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 
 // isEndangeredBy judges the edit or deletion of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
-	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(headVersionOf(s.unit))
+	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
 	switch {
 	case c.action == deleted:
 		return mayLosePools

@@ -29,7 +29,7 @@ type objectUsers struct {
 func (f *gapFinder) findObjectUsers() objectUsers {
 	var users objectUsers
 	shapesMachines := target.ShapesMachines(f.machineKinds)
-	for _, u := range headAndBaseUnits(f.change) {
+	for _, u := range f.change.Units.HeadAndBase() {
 		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
 		for _, o := range slices.Concat(u.Objects, inFolders) {
 			if shapesMachines(o.Object) || kinds.IsHost(o.GroupKind()) {
@@ -41,7 +41,7 @@ func (f *gapFinder) findObjectUsers() objectUsers {
 				users.inexactSources = append(users.inexactSources, lists.Filter(gap.Items, func(item render.GapItem) bool { return item.Object == nil })...)
 			}
 		}
-		if isControllerManaged(u) && target.MayDeliverPools(u, shapesMachines) {
+		if u.IsControllerManaged() && target.MayDeliverPools(u, shapesMachines) {
 			users.definitions = append(users.definitions, u.Definition.Object)
 			if u.Kind == manifest.ApplicationSet.Kind {
 				users.generatorInputs = append(users.generatorInputs, generatorInputs(u)...)

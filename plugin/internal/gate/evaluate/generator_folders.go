@@ -24,7 +24,7 @@ import (
 // It judges the whole set, because the first gap that fails decides the digest of the set's approval. If only
 // some gaps passed, stored approvals would stop matching.
 func (f *gapFinder) changesOnlyUnusedObjects(g Gap) bool {
-	if !g.Changed || !inBothRevisions(g.Unit) {
+	if !g.Changed || !g.Unit.InBothRevisions() {
 		return false
 	}
 	head, base := g.Unit, g.Unit.OtherSide
@@ -70,7 +70,7 @@ func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
 // otherGapMayReachMachines examines the changed gaps without items, such as that of an add-on's chart.
 func (f *gapFinder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool {
 	return slices.ContainsFunc(set.Gaps, func(gap render.Gap) bool {
-		if len(gap.Items) > 0 || hasEqualGap(otherRevision, gap) {
+		if len(gap.Items) > 0 || otherRevision.HasEqualGap(gap) {
 			return false
 		}
 		return gap.Extent != render.OnlyListed || f.mayContainDependency(set, gap.Listed)
@@ -118,6 +118,6 @@ func (f *gapFinder) definesUnexaminedUnit(item render.GapItem) bool {
 	}
 	spec := manifest.Canonical(o.Find("spec"))
 	return !slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool {
-		return isControllerManaged(u) && u.Kind == o.Kind && u.Name == o.Name && manifest.Canonical(u.Definition.Find("spec")) == spec
+		return u.IsControllerManaged() && u.Kind == o.Kind && u.Name == o.Name && manifest.Canonical(u.Definition.Find("spec")) == spec
 	})
 }

@@ -39,7 +39,7 @@ func isWritten(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.A
 // mayGenerateWithPools is false for an Application that the change takes out of the set, whose pools get verdicts.
 func mayGenerateWithPools(set *target.Unit, name string) bool {
 	isGenerated := func(app *target.Unit) bool {
-		isStillGenerated := slices.ContainsFunc(headVersionOf(set).Objects, func(o *render.Object) bool { return o.Name == name })
+		isStillGenerated := slices.ContainsFunc(set.HeadVersion().Objects, func(o *render.Object) bool { return o.Name == name })
 		return app.Name == name && isStillGenerated && target.MayDeliverPools(app, target.OwnsMachines)
 	}
 	isInGap := func(gap render.Gap) bool { return target.GapMayHavePools(set.Unit, gap) && mayGenerate(gap, name) }

@@ -17,7 +17,7 @@ import (
 
 // addHiddenDependency adds a gap if u, a release of the base, may lose or change such an object.
 func (f *gapFinder) addHiddenDependency(u *target.Unit) {
-	if !isControllerManaged(u) || !u.Changed() || u.Chart == "" {
+	if !u.IsControllerManaged() || !u.Changed() || u.Chart == "" {
 		return
 	}
 	atRisk := f.dependenciesOfEditedHiddenValues(u)
@@ -40,7 +40,7 @@ func (f *gapFinder) addHiddenDependency(u *target.Unit) {
 // dependenciesOfEditedHiddenValues lists the objects of pools that an edit of a wholly encrypted values file may
 // switch off or rename. Both revisions are rendered without that file, so their objects and marks are equal.
 func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.Link {
-	head := headVersionOf(base)
+	head := base.HeadVersion()
 	if head == nil || base.FromCluster || !render.HiddenInputsDiffer(base.Unit, head.Unit) {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.
 	}
 	for _, gap := range base.Gaps {
 		// A gap that changes is judged by itself.
-		if hasEqualGap(head, gap) {
+		if head.HasEqualGap(gap) {
 			optional = append(optional, gap.Listed...)
 		}
 	}
@@ -66,7 +66,7 @@ func (f *gapFinder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) 
 		return false
 	}
 	var after *render.Object
-	if head := headVersionOf(u); head != nil {
+	if head := u.HeadVersion(); head != nil {
 		for _, other := range head.Objects {
 			if other.Reference() != o.Reference() {
 				continue

@@ -42,7 +42,7 @@ func (r *relations) sharesClusterWith(o *model.Object) func(*target.Unit) bool {
 		return slices.ContainsFunc(u.Objects, func(delivered *render.Object) bool { return delivered.Reference() == o.Reference() })
 	})
 	return func(u *target.Unit) bool {
-		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return mayBeSameTarget(d.Target, u.Target) })
+		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return d.Target.MayBeSame(u.Target) })
 	}
 }
 
@@ -81,4 +81,4 @@ func (c *objectChange) isKnownChangeOfData(baseIsPlain bool) bool {
 }
 
 // mayHideReaders is false for a new or removed unit, which fails the gate itself.
-func mayHideReaders(u *target.Unit) bool { return inBothRevisions(u) && u.MayHideValueReaders() }
+func mayHideReaders(u *target.Unit) bool { return u.InBothRevisions() && u.MayHideValueReaders() }

@@ -30,7 +30,7 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 		// A manifest that its kustomization leaves out may be applied by hand. Only two git revisions show
 		// that it was edited.
 		return f.change.ComparesRevisions()
-	case isAddedUnit(u):
+	case u.IsAdded():
 		return f.newUnitHidesMachineChange(u, gap)
 	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.change.Units.Head, u, gap.File)
@@ -45,7 +45,7 @@ func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bo
 	switch {
 	case u.Kind == manifest.GitRepo.Kind:
 		return false // a new GitRepo of Rancher Fleet only adds bundles, and against a cluster nothing shows that it changes
-	case isControllerManaged(u) && u.Definition.GroupKind() == manifest.KappApp:
+	case u.IsControllerManaged() && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
 	case f.mayContainDependency(u, gap.Listed):
 		return true // it may create something that existing pools use, such as the ConfigMap of a NodePool
@@ -54,20 +54,20 @@ func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bo
 	}
 	// Against a cluster or a dump, a Flux or Argo CD object looks new even if its machines exist.
 	baseHasNoUnits := f.change.BaseIsPlain()
-	return isControllerManaged(u) && baseHasNoUnits
+	return u.IsControllerManaged() && baseHasNoUnits
 }
 
 // editsUnpairedCopy recognizes an edited chart or template that only looks new. With `-f after --base
 // before`, before/shop and after/shop have different paths, so they are not paired once one is edited.
 func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
-	if f.change.ComparesRevisions() || isControllerManaged(u) {
+	if f.change.ComparesRevisions() || u.IsControllerManaged() {
 		return false
 	}
 	nameOf := func(u *target.Unit) string { return cmp.Or(u.Chart, path.Base(u.Name)) }
 	copies := lists.Filter(f.change.Units.Base, func(old *target.Unit) bool {
-		return isRemovedUnit(old) && old.Kind == u.Kind && nameOf(old) == nameOf(u)
+		return old.IsRemoved() && old.Kind == u.Kind && nameOf(old) == nameOf(u)
 	})
-	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return hasEqualGap(old, gap) })
+	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return old.HasEqualGap(gap) })
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.
@@ -114,7 +114,7 @@ func readByAnotherUnit(units []*target.Unit, u *target.Unit, file string) bool {
 func renderedByAnother(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
 	for _, other := range units {
 		rendersChart := other.File == u.File && other.Rendered()
-		if rendersChart && !hasEqualGap(other, gap) {
+		if rendersChart && !other.HasEqualGap(gap) {
 			return true
 		}
 	}

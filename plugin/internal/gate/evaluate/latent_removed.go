@@ -14,9 +14,9 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 	switch {
 	case f.mayContainDependency(u, gap.Listed), f.renderedRisks(u).exist():
 		return true
-	case !isControllerManaged(u):
+	case !u.IsControllerManaged():
 		return f.losesUnevaluatedFile(u, gap)
-	case isRemovedUnit(u):
+	case u.IsRemoved():
 		// The rendered pools of a removed release get verdicts, so only further objects matter.
 		return gap.Extent == render.AnyObjects
 	}
@@ -38,5 +38,5 @@ func (f *gapFinder) losesUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
 	if gap.Kind == render.TemplateNotReached {
 		return f.isEditedOrRemoved(u, file) && !f.alreadyFailsGate(file) && !f.templateIsAccountedFor(units.Base, u, gap)
 	}
-	return isRemovedUnit(u) && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.isEditedOrRemoved(u, name) })
+	return u.IsRemoved() && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.isEditedOrRemoved(u, name) })
 }

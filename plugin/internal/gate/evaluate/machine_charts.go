@@ -19,7 +19,7 @@ import (
 // Such guesses come last in the result.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, guessed []machineChart
-	for _, u := range headAndBaseUnits(change) { // each Helm release or Kustomization, after and before the change
+	for _, u := range change.Units.HeadAndBase() { // each Helm release or Kustomization, after and before the change
 		if u.Pending { // Its render was skipped.
 			continue
 		}

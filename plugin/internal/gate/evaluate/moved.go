@@ -26,7 +26,7 @@ func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.change.Units.Head {
 		isInAnotherChart := oldChartRemains && u.File != old.File
-		if isAddedUnit(u) && hasEqualGap(u, gap) && !isInAnotherChart {
+		if u.IsAdded() && u.HasEqualGap(gap) && !isInAnotherChart {
 			return true
 		}
 	}
@@ -51,15 +51,15 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 	if old.Kind != string(discover.Chart) {
 		return false
 	}
-	return inBothRevisions(old) || slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
+	return old.InBothRevisions() || slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
 }
 
 // belongsToChart reports whether a new file is inside the chart of old, or is a values file for it outside
 // of all charts.
 func (f *gapFinder) belongsToChart(old *target.Unit, file string) bool {
 	current := old
-	if inBothRevisions(old) {
-		current = headVersionOf(old)
+	if old.InBothRevisions() {
+		current = old.HeadVersion()
 	}
 	if revision.Within(file, path.Dir(current.File)) {
 		return true

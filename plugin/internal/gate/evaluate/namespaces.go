@@ -50,7 +50,7 @@ type poolNamespaceList []render.NamespacePattern
 func findPoolNamespaces(change *pipeline.Change, machineKinds []kinds.Link) poolNamespaceList {
 	var found []render.NamespacePattern
 	objects := append(storedObjects(change), lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })...)
-	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
+	for _, u := range target.DeliveredUnits(change.Units.HeadAndBase()) {
 		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
 		for _, o := range u.Objects {
 			objects = append(objects, o.Object)

@@ -56,7 +56,7 @@ const (
 )
 
 func precedenceOf(c *objectChange) precedence {
-	isApplied := c.outcome != nil && isControllerManaged(slices.Concat(c.outcome.RenderedInHead, c.outcome.RenderedInBase)[0].Unit)
+	isApplied := c.outcome != nil && slices.Concat(c.outcome.RenderedInHead, c.outcome.RenderedInBase)[0].Unit.IsControllerManaged()
 	switch {
 	case c.action == deleted && isApplied:
 		return deletedAppliedDefinition

@@ -194,7 +194,7 @@ func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, c *obje
 		return nil
 	}
 	rendered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
-	if len(rendered) == 0 || !isControllerManaged(rendered[0].Unit) {
+	if len(rendered) == 0 || !rendered[0].Unit.IsControllerManaged() {
 		return nil
 	}
 	u := rendered[0].Unit

@@ -44,7 +44,7 @@ func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 	}
 
 	crd := c.outcome
-	wasAppliedByFluxOrArgo := len(crd.RenderedInBase) > 0 && isControllerManaged(crd.RenderedInBase[0].Unit)
+	wasAppliedByFluxOrArgo := len(crd.RenderedInBase) > 0 && crd.RenderedInBase[0].Unit.IsControllerManaged()
 	if !wasAppliedByFluxOrArgo {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}

@@ -57,20 +57,20 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.Scope))
 	}
 
-	units := headAndBaseUnits(change)
+	units := change.Units.HeadAndBase()
 	for _, u := range units {
-		if isControllerManaged(u) {
+		if u.IsControllerManaged() {
 			r.unitKeys[u.Key()] = true
 		}
 		for _, gap := range u.Gaps { // what could not be rendered
 			if gap.Excluded {
 				continue
 			}
-			outputIsUnknown := !leavesOutputUsable(gap) && gap.Extent != render.OnlyListed
+			outputIsUnknown := !gap.LeavesOutputUsable() && gap.Extent != render.OnlyListed
 			if outputIsUnknown {
 				r.mayHidePools = true
 			}
-			if inBothRevisions(u) { // a new or removed unit fails the gate itself
+			if u.InBothRevisions() { // a new or removed unit fails the gate itself
 				r.unrenderedInputs = append(r.unrenderedInputs, inputsOf(u, gap.MayRead.Objects)...)
 			}
 		}
@@ -104,7 +104,7 @@ func inputsOf(u *target.Unit, links []kinds.Link) []releaseInput {
 func inputsOfDefinitions(units []*target.Unit) []releaseInput {
 	var out []releaseInput
 	for _, u := range units {
-		if isControllerManaged(u) {
+		if u.IsControllerManaged() {
 			out = append(out, inputsOf(u, kinds.Links(u.Definition.Find("spec")))...)
 		}
 	}

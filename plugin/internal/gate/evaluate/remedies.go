@@ -96,7 +96,7 @@ func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) 
 // isOnlyInPlainUnits reports whether a file is read, and only by units without a Flux or Argo CD object.
 func isOnlyInPlainUnits(change *pipeline.Change, file string) bool {
 	readers := lists.Filter(change.Units.Head, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, file) })
-	return len(readers) > 0 && !slices.ContainsFunc(readers, isControllerManaged)
+	return len(readers) > 0 && !slices.ContainsFunc(readers, (*target.Unit).IsControllerManaged)
 }
 
 // IgnorableFolder returns the folder to leave out, if a gap blocks only because of a template that nothing installs.
@@ -110,7 +110,7 @@ func IgnorableFolder(g Gap) (render.IgnorableFolder, bool) {
 // ignorableInBothRevisions keeps a report from proposing to hide a change that takes the pools out of a folder.
 func ignorableInBothRevisions(u *target.Unit, gap render.Gap) (render.IgnorableFolder, bool) {
 	folder, found := render.FindIgnorableFolder(u.Unit, gap)
-	if found && inBothRevisions(u) {
+	if found && u.InBothRevisions() {
 		_, found = render.FindIgnorableFolder(u.OtherSide.Unit, gap)
 	}
 	return folder, found

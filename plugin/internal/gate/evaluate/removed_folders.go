@@ -10,7 +10,7 @@ import (
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
 // delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
 func (f *gapFinder) losesAddOnFolder(g Gap) bool {
-	if g.Kind != render.FolderRemoved || !inBothRevisions(g.Unit) {
+	if g.Kind != render.FolderRemoved || !g.Unit.InBothRevisions() {
 		return false
 	}
 	return !f.mayHaveDeliveredMachines(g.Unit.OtherSide)

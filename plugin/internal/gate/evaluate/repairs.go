@@ -68,7 +68,7 @@ func hasEditsBeyondRepair(change *pipeline.Change, u *target.Unit) bool {
 	}
 
 	inputs := u.InputFiles
-	if inBothRevisions(u) {
+	if u.InBothRevisions() {
 		inputs = slices.Concat(inputs, u.OtherSide.InputFiles)
 	}
 	for _, name := range inputs {

@@ -85,7 +85,9 @@ func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
-func hasRenderedBase(u *target.Unit) bool { return inBothRevisions(u) && !baseVersionOf(u).FromCluster }
+func hasRenderedBase(u *target.Unit) bool {
+	return u.InBothRevisions() && !u.BaseVersion().FromCluster
+}
 
 // digestOfStops keeps an approval from covering a different invalid file or dependency, which the
 // unit's digest omits.
@@ -103,7 +105,7 @@ func digestOfStops(stops []render.Stop) string {
 // withDependents lists a stopped unit, and all that wait for it directly or indirectly.
 func (f *gapFinder) withDependents(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
 	units := []*target.Unit{stopped}
-	seen := unitSet{stopped: true}
+	seen := target.UnitSet{stopped: true}
 	for next := 0; next < len(units); next++ {
 		for _, u := range f.change.Units.Head {
 			if !seen[u] && waits(u, units[next]) {

@@ -32,7 +32,7 @@ func syncOfHeadUnit(u *target.Unit) syncID {
 	for u.Kind == manifest.HelmRelease.Kind && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
-	if !isControllerManaged(u) || u.Kind == manifest.HelmRelease.Kind {
+	if !u.IsControllerManaged() || u.Kind == manifest.HelmRelease.Kind {
 		return syncID{folder: u.ManagementClusterPath}
 	}
 	return syncID{unit: u}
@@ -40,13 +40,13 @@ func syncOfHeadUnit(u *target.Unit) syncID {
 
 // syncOfBaseUnit returns the sync that prunes a unit's objects: that of the nearest unit that the head still has.
 func syncOfBaseUnit(u *target.Unit) syncID {
-	for isRemovedUnit(u) && u.ParentUnit != nil {
+	for u.IsRemoved() && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
-	if isRemovedUnit(u) {
+	if u.IsRemoved() {
 		return syncID{folder: u.ManagementClusterPath}
 	}
-	return syncOfHeadUnit(headVersionOf(u))
+	return syncOfHeadUnit(u.HeadVersion())
 }
 
 func syncOfOutcome(o *apply.Outcome) syncID {
@@ -101,11 +101,11 @@ func hasEqualSpec(a, b *model.Object) bool {
 
 // hasEditedInputs reports whether a Flux or Argo CD object or its files change in more than comments and approvals.
 func hasEditedInputs(change *pipeline.Change, u *target.Unit) bool {
-	if !isControllerManaged(u) || isAddedUnit(u) || !u.Changed() || !u.SelectedOnEitherSide() {
+	if !u.IsControllerManaged() || u.IsAdded() || !u.Changed() || !u.SelectedOnEitherSide() {
 		return false
 	}
-	old := baseVersionOf(u)
-	if isControllerManaged(old) && !hasEqualSpec(old.Definition.Object, u.Definition.Object) {
+	old := u.BaseVersion()
+	if old.IsControllerManaged() && !hasEqualSpec(old.Definition.Object, u.Definition.Object) {
 		return true
 	}
 	return slices.ContainsFunc(slices.Concat(u.InputFiles, old.InputFiles), func(name string) bool {

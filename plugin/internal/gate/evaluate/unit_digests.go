@@ -39,7 +39,7 @@ func findApprovable(change *pipeline.Change, folder string) map[string]approvabl
 		}
 	}
 	for _, u := range change.Units.Base {
-		removedBySync := change.Live && isRemovedUnit(u)
+		removedBySync := change.Live && u.IsRemoved()
 		if removedBySync && out[u.Key()].digest == "" {
 			out[u.Key()] = approvableUnit{digest: baseApprovalDigest(u)}
 		}

@@ -33,7 +33,7 @@ type valueSource struct {
 
 // findValueSources lists the ConfigMaps and Secrets that are read by a unit which has or may have machines.
 func (f *gapFinder) findValueSources() []valueSource {
-	units := headAndBaseUnits(f.change)
+	units := f.change.Units.HeadAndBase()
 	creators := valueCreators(units)
 	certain, possible := f.unitsWithMachines(units)
 
@@ -63,7 +63,7 @@ func (f *gapFinder) findValueSources() []valueSource {
 
 // mayComeFrom reports whether an object in the templates of an add-on may be this source.
 func (v valueSource) mayComeFrom(addOn *target.Unit, templated kinds.Link) bool {
-	isTheAddOn := func(u *target.Unit) bool { return isVersionOf(u, addOn) } // in the base or the head
+	isTheAddOn := func(u *target.Unit) bool { return u.IsVersionOf(addOn) } // in the base or the head
 	if templated.Kind != v.kind || isTheAddOn(v.reader) {
 		return false // A release does not create its own values.
 	}

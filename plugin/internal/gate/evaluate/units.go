@@ -27,8 +27,8 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 
 // entriesOfUnitsWithGaps also returns the units that got an entry. A HelmRelease is one Unit before the change
 // and another after it. Once either is listed, the other is added only if it fails the gate.
-func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed unitSet) {
-	listed = unitSet{}
+func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed target.UnitSet) {
+	listed = target.UnitSet{}
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
 	for _, unitGaps := range lists.GroupBy(relevant, func(g Gap) *target.Unit { return g.Unit }) {
 		g := strictest(unitGaps)
@@ -41,11 +41,11 @@ func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed unitSet) {
 	return entries, listed
 }
 
-func entriesOfRenderedUnits(change *pipeline.Change, listed unitSet) []Change {
+func entriesOfRenderedUnits(change *pipeline.Change, listed target.UnitSet) []Change {
 	var entries []Change
 	for _, u := range target.DeliveredUnits(change.Units.Head) {
-		hasEntry := listed[u] || listed[baseVersionOf(u)]
-		if hasEntry || !isControllerManaged(u) {
+		hasEntry := listed[u] || listed[u.BaseVersion()]
+		if hasEntry || !u.IsControllerManaged() {
 			continue
 		}
 		if u.SelectedOnEitherSide() && u.Changed() {
@@ -86,7 +86,7 @@ func unitEntryForGap(g Gap) Change {
 		covering.Digest = g.coveringDigest
 		c.needed.coveredBy = []approvalRequest{covering}
 	}
-	if isControllerManaged(u) {
+	if u.IsControllerManaged() {
 		c.needed.request.Object = u.Definition.Object
 		c.needed.request.Folder = pipeline.ClusterOfDefinition(u).Name()
 		c.needed.request.ManagementCluster = c.needed.request.Folder

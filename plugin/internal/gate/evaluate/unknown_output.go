@@ -16,7 +16,7 @@ func revisionsWithUnknownOutput(gaps []Gap) references.Unrendered {
 			out.Base = true
 		default:
 			out.Head = true
-			out.Base = out.Base || inBothRevisions(g.Unit) && !baseVersionOf(g.Unit).Rendered()
+			out.Base = out.Base || g.Unit.InBothRevisions() && !g.Unit.BaseVersion().Rendered()
 		}
 	}
 	return out
@@ -26,7 +26,7 @@ func revisionsWithUnknownOutput(gaps []Gap) references.Unrendered {
 func findUnitsWithoutOutput(gaps []Gap) delivered.UnitsWithoutOutput {
 	out := delivered.UnitsWithoutOutput{}
 	for _, g := range gaps {
-		hasNoOutput := !leavesOutputUsable(g.Gap) && len(g.Unit.Objects) == 0
+		hasNoOutput := !g.LeavesOutputUsable() && len(g.Unit.Objects) == 0
 		if g.Blocks() && hasNoOutput {
 			out[g.Unit] = true
 		}

@@ -138,7 +138,7 @@ func (d scriptInputDetector) mayBeOnlyMachineSource(file pipeline.ChangedFile) b
 
 func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
-	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
+	for _, u := range target.DeliveredUnits(change.Units.HeadAndBase()) {
 		for _, gap := range u.Gaps {
 			if gap.Kind == render.UnusedValues {
 				names[change.WithoutRevision(gap.File)] = true

@@ -12,7 +12,7 @@ import (
 // output cannot be rendered may read objects of any kind, and a Placement may choose the clusters that get pools.
 func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	out := unreadParts(change, wasRead)
-	for _, u := range headAndBaseUnits(change) {
+	for _, u := range change.Units.HeadAndBase() {
 		for _, gap := range u.Gaps {
 			if gap.Excluded {
 				continue

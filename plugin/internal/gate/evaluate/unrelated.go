@@ -52,11 +52,11 @@ func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
 	removedAPIGroups := g.Unit.LostGitOpsGroups(g.Gap, headOf(g.Unit))
 	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
 		// Definition is the unit's Kustomization, HelmRelease or Application.
-		losesItsCRD := isControllerManaged(u) && slices.Contains(removedAPIGroups, u.Definition.Group())
+		losesItsCRD := u.IsControllerManaged() && slices.Contains(removedAPIGroups, u.Definition.Group())
 		if !losesItsCRD {
 			return false
 		}
-		return mayBeSameTarget(clusterThatReconciles(u), g.Unit.Target) && f.isKnownToDeliverPools(u)
+		return clusterThatReconciles(u).MayBeSame(g.Unit.Target) && f.isKnownToDeliverPools(u)
 	})
 }
 
@@ -64,7 +64,7 @@ func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
 // apply its objects to another. That is the destination of its parent, or else the management cluster.
 func clusterThatReconciles(u *target.Unit) target.Key {
 	cluster := target.Key{Folder: u.Target.Folder}
-	if u.ParentUnit != nil && isControllerManaged(u.ParentUnit) {
+	if u.ParentUnit != nil && u.ParentUnit.IsControllerManaged() {
 		cluster.Destination = u.ParentUnit.Target.Destination
 	}
 	return cluster

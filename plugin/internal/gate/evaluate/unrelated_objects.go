@@ -71,7 +71,7 @@ func (f *gapFinder) allReferencedObjects() []kinds.Link {
 	for _, v := range f.valueSources() {
 		links = append(links, kinds.Link{Kind: v.kind, Name: v.name})
 	}
-	for _, u := range headAndBaseUnits(f.change) {
+	for _, u := range f.change.Units.HeadAndBase() {
 		for _, ref := range u.LookedUpObjects {
 			links = append(links, kinds.Link{Kind: ref.Kind, Name: ref.Name})
 		}
@@ -93,15 +93,15 @@ func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 	}
 	// The CRD of HelmRelease, for example, is needed if a HelmRelease delivers pools.
 	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
-		return isControllerManaged(u) && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
+		return u.IsControllerManaged() && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
 	})
 }
 
 // isReadForPools reports whether another unit that may deliver pools reads a matching object, such as
 // its Flux source.
 func (f *gapFinder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
-	for _, u := range headAndBaseUnits(f.change) {
-		if isVersionOf(u, owner) || !slices.ContainsFunc(u.LookedUpObjects, matches) {
+	for _, u := range f.change.Units.HeadAndBase() {
+		if u.IsVersionOf(owner) || !slices.ContainsFunc(u.LookedUpObjects, matches) {
 			continue
 		}
 		if target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds)) {

@@ -14,7 +14,7 @@ import (
 // its file.
 func variantShowsEdit(u *target.Unit) bool {
 	variant := u.Variant()
-	if variant == nil || !inBothRevisions(u) {
+	if variant == nil || !u.InBothRevisions() {
 		return false
 	}
 	inOtherRevision := u.OtherSide
@@ -44,7 +44,7 @@ func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool
 		if !isVariantWith(u, file) || !variantShowsEdit(u) {
 			continue
 		}
-		if u.File == chartUnit.File || baseVersionOf(u).File == chartUnit.File {
+		if u.File == chartUnit.File || u.BaseVersion().File == chartUnit.File {
 			return true
 		}
 	}

@@ -124,7 +124,7 @@ func (x *subjectIndex) syncOf(e approval.Entry) (_ syncID, found bool) {
 func (x *subjectIndex) syncOfMergedDeletion(e approval.Entry, namespace string) (_ syncID, found bool) {
 	holdsEntry := func(o *render.Object) bool { return o.Origin.File == e.Position.File }
 	var all []syncID
-	for _, u := range lists.Filter(x.change.Units.Head, isControllerManaged) {
+	for _, u := range lists.Filter(x.change.Units.Head, (*target.Unit).IsControllerManaged) {
 		if u.Kind == manifest.Application.Kind && slices.ContainsFunc(u.Objects, holdsEntry) {
 			return syncOfHeadUnit(u), true
 		}
