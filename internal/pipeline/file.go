@@ -120,6 +120,12 @@ func (f ChangedFile) HasObjects() bool {
 	return slices.ContainsFunc(f.parsedSides(), func(side *manifest.File) bool { return side.Stats.Documents > 0 })
 }
 
+// HasOnly reports whether the file has objects, and those of both sides all pass a test.
+func (f ChangedFile) HasOnly(test func(*model.Object) bool) bool {
+	objects := lists.FlatMap(f.parsedSides(), func(side *manifest.File) []*model.Object { return side.Objects })
+	return len(objects) > 0 && len(lists.Filter(objects, test)) == len(objects)
+}
+
 // Content says what the file holds on either side.
 func (f ChangedFile) Content() (c manifest.Content) {
 	for _, side := range f.parsedSides() {

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -72,18 +71,12 @@ func (d *unitDigests) editsOfHiddenChildren(parent *target.Unit) []approval.Supp
 	for _, child := range children {
 		for _, name := range child.InputFiles {
 			// The approval cannot store the digest of its own file.
-			if file, changed := d.change.Files[d.change.WithoutRevision(name)]; changed && !holdsOnlyApprovals(file) {
+			if file, changed := d.change.Files[d.change.WithoutRevision(name)]; changed && !file.HasOnly(approval.IsManifest) {
 				digests = append(digests, file.Digest())
 			}
 		}
 	}
 	return []approval.Supplement{{Name: "the files of its children", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
-}
-
-func holdsOnlyApprovals(file pipeline.ChangedFile) bool {
-	before, after := file.Manifests()
-	objects := slices.Concat(objectsOf(before), objectsOf(after))
-	return len(objects) > 0 && len(lists.Filter(objects, approval.IsManifest)) == len(objects)
 }
 
 // repairedFolder handles a folder that holds its own Application or Kustomization. If it does not build in

@@ -12,8 +12,10 @@
 //	               repeats that for the further definitions of a repeated name (alternatives.go)
 //	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
+//	waiting.Warnings
+//	               warns of merged changes that wait for their windows in the same sync
 //
-// The packages below this one are the steps of evaluateManagementCluster:
+// The other packages below this one are the steps of evaluateManagementCluster:
 //
 //	management holds the objects of one management cluster, which every stage reads
 //	syncplan   says what a sync does to one of them
@@ -57,7 +59,6 @@
 //	other_effects.go                                  what an error says about the rest of the change
 //	gate*.go, enforce.go, evidence.go, remedies.go    the decision, and its advice
 //	approver.go, subject.go, *approval*.go            which approval covers a change
-//	waiting*.go, window_overlap.go, syncs.go          merged changes that wait for their windows
 //	changing_units.go                                 which pools the approval of a unit covers
 //	former_*.go                                       what earlier releases have stored
 //

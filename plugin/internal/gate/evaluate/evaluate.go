@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/waiting"
 )
 
 // Run evaluates a change: it gives each pool a verdict (whether it rolls), accounts for every changed
@@ -94,11 +95,14 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 
-	waiting, err := warnOfWaitingChanges(change, gateOutput.approvals, options)
+	warnings, err := waiting.Warnings(waiting.Input{
+		Change: change, Matchers: gateOutput.approvals.Targets,
+		Now: options.Now, MaxMachines: options.Limits.MaxMachines, Suppress: options.Acceptance.Suppress,
+	})
 	if err != nil {
 		return nil, err
 	}
-	gateOutput.Merge(model.Result{Findings: waiting})
+	gateOutput.Merge(model.Result{Findings: warnings})
 	gateOutput.reportUnprunedAsPossible()
 
 	result := &Result{

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/waiting"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -184,10 +185,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
 	out.Findings = withRemedies(out.Findings, evaluated.remarks, in.Rollouts)
 	// One sync needs all its approvals at once, so their time windows must overlap.
-	out.Findings = append(out.Findings, disjointWindows(windowsOf(scope, in, matcher))...)
-	if in.Active() {
-		out.Findings = append(out.Findings, voidedApprovals(matcher)...)
-	}
+	out.Findings = append(out.Findings, waiting.CheckWindows(scope, in, matcher)...)
 	pipeline.AssignFindings(pointersTo(out.Findings), scope)
 	return out, nil
 }

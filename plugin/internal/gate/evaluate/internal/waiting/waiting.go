@@ -1,4 +1,13 @@
-package evaluate
+// Package waiting reports on changes that wait for the time windows of their approvals.
+//
+// CI compares a change with git, but a preflight compares it with the cluster, which may be further behind:
+//
+//	09:00  A pull request upgrades the pool east, with a window that opens at 22:00. The sync is blocked.
+//	10:00  A second pull request edits the pool west, in the same Application.
+//	22:00  The preflight sees both edits, and passes or blocks them together.
+//
+// Warnings tells the second pull request what the first one means for it.
+package waiting
 
 import (
 	"slices"
@@ -11,13 +20,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
 
-// CI compares a change with git, but a preflight compares it with the cluster, which may be further behind:
-//
-//	09:00  A pull request upgrades the pool east, with a window that opens at 22:00. The sync is blocked.
-//	10:00  A second pull request edits the pool west, in the same Application.
-//	22:00  The preflight sees both edits, and passes or blocks them together.
-//
-// This file warns the second pull request of what the first one means for it.
+// Input is a change that the gate has checked.
+type Input struct {
+	Change *pipeline.Change
+	// Matchers has one matcher for each management cluster. It is empty if no gate is set.
+	Matchers []*approval.Matcher
+	Now      time.Time
+	// MaxMachines is nil without --max-machines.
+	MaxMachines *int
+	// Suppress marks the findings that the report will show as suppressed. It may be nil.
+	Suppress func([]*model.Finding)
+}
 
 // waitingSync is a sync that a preflight blocks until the window of a merged approval opens.
 type waitingSync struct {
@@ -25,31 +38,31 @@ type waitingSync struct {
 	approval.Schedule
 }
 
-// warnOfWaitingChanges reports the merged changes that wait in the same sync as this change.
-func warnOfWaitingChanges(change *pipeline.Change, gated GateResult, options Options) ([]model.Finding, error) {
+// Warnings reports the merged changes that wait in the same sync as this change.
+func Warnings(in Input) ([]model.Finding, error) {
 	// Compared with a cluster, whatever waits is part of the change itself.
-	if len(gated.Targets) == 0 || gated.Targets[0].Live || !change.HasBase() {
+	if len(in.Matchers) == 0 || in.Matchers[0].Live || !in.Change.HasBase() {
 		return nil, nil
 	}
-	schedule := approval.ScheduleOf(gated.Targets[0].Ledger, options.Now)
+	schedule := approval.ScheduleOf(in.Matchers[0].Ledger, in.Now)
 	if len(schedule.Waiting) == 0 {
 		return nil, nil
 	}
-	isEdited, movesWindows := editedSyncs(change), len(schedule.Moved) > 0
+	isEdited, movesWindows := editedSyncs(in.Change), len(schedule.Moved) > 0
 	if len(isEdited) == 0 && !movesWindows {
 		return nil, nil
 	}
 
-	subjects, err := newSubjectIndex(change, schedule.Waiting, func(id syncID) bool { return isEdited[id] || movesWindows })
+	subjects, err := newSubjectIndex(in.Change, schedule.Waiting, func(id syncID) bool { return isEdited[id] || movesWindows })
 	if err != nil {
 		return nil, err
 	}
-	machines := newMachineCounter(subjects, gated, options)
+	machines := newMachineCounter(subjects, in)
 
 	var out []model.Finding
 	for _, s := range waitingSyncs(schedule, subjects) {
 		if isEdited[s.id] || len(s.Moved) > 0 {
-			out = slices.Concat(out, s.windowFindings(isEdited[s.id], options.Now), machines.findings(s))
+			out = slices.Concat(out, s.windowFindings(isEdited[s.id], in.Now), machines.findings(s))
 		}
 	}
 	return out, nil

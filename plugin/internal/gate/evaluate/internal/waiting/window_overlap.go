@@ -1,6 +1,8 @@
-package evaluate
+package waiting
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -14,6 +16,15 @@ import (
 // A preflight (the gate inside Flux or Argo CD) blocks a whole sync until the time window of every
 // approval in it is open. This file finds the approvals for which that never happens, as when one pool is
 // approved from March 1 until March 2, and another of the same Kustomization from March 2 until March 3.
+
+// CheckWindows reports the approvals of one management cluster whose windows are never open together, and the
+// merged ones that the change voids.
+func CheckWindows(scope *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []model.Finding {
+	if !in.Active() {
+		return nil
+	}
+	return slices.Concat(disjointWindows(windowsOf(scope, in, matcher)), voidedApprovals(matcher))
+}
 
 // window is a valid approval, with the Kustomization or Application that applies what it approves.
 type window struct {
@@ -54,9 +65,6 @@ func (o overlap) isEmpty() bool { return o.closesFirst.Expired(o.opensLast.NotBe
 
 // windowsOf lists the approvals that let the pools and unevaluated changes of a management cluster pass.
 func windowsOf(scope *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
-	if !in.Active() {
-		return nil
-	}
 	var out []window
 	for _, r := range in.Rollouts {
 		if !gate.NeedsApproval(r) || in.Approval(r) == (gate.Approval{}) {

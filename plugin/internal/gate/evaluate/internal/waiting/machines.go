@@ -1,4 +1,4 @@
-package evaluate
+package waiting
 
 import (
 	"slices"
@@ -33,12 +33,12 @@ type countedPool struct {
 	machines int
 }
 
-func newMachineCounter(subjects *subjectIndex, gated GateResult, options Options) machineCounter {
-	c := machineCounter{subjects, options.Limits.MaxMachines, options.Acceptance.Suppress, map[syncID][]countedPool{}}
+func newMachineCounter(subjects *subjectIndex, in Input) machineCounter {
+	c := machineCounter{subjects, in.MaxMachines, in.Suppress, map[syncID][]countedPool{}}
 	if c.limit == nil {
 		return c
 	}
-	for _, matcher := range gated.Targets {
+	for _, matcher := range in.Matchers {
 		for _, r := range lists.Filter(matcher.Change.Rollouts, gate.NeedsApproval) {
 			subject := matcher.PoolSubject(r)
 			pool := countedPool{approval.Entry{Subject: subject.ID, Target: subject.Target}, r.Most}

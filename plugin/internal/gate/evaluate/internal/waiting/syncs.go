@@ -1,4 +1,4 @@
-package evaluate
+package waiting
 
 import (
 	"bytes"
@@ -113,7 +113,7 @@ func hasEditedInputs(change *pipeline.Change, u *target.Unit) bool {
 		if !changed || !discover.IsManifest(name) || !file.HasObjects() {
 			return false
 		}
-		return !file.IsSettings() && !holdsOnlyApprovals(file) && !hasEqualDocuments(file.Texts())
+		return !file.IsSettings() && !file.HasOnly(approval.IsManifest) && !hasEqualDocuments(file.Texts())
 	})
 }
 
