@@ -108,6 +108,14 @@ func (c *Change) HasBase() bool { return c.base != nil }
 // BaseIsPlain reports whether the base is a cluster, a dump or manifests without units.
 func (c *Change) BaseIsPlain() bool { return c.base != nil && c.base.Plain != nil }
 
+// StoredObjects returns the objects of a base that is a cluster or a dump.
+func (c *Change) StoredObjects() []*model.Object {
+	if !c.BaseIsPlain() {
+		return nil
+	}
+	return slices.Clone(c.Scopes[0].Base.All()) // Such a base is a single management cluster.
+}
+
 // ComparesRevisions reports whether both sides are revisions of the same paths.
 func (c *Change) ComparesRevisions() bool { return c.comparesRevisions }
 

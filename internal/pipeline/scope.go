@@ -1,9 +1,11 @@
 package pipeline
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -128,4 +130,20 @@ func UnreadableFieldDigests(rendered target.DeliveredObject) map[string]string {
 		}
 	}
 	return digests
+}
+
+// NodeContent lists the ConfigMaps and Secrets of a management cluster whose content reaches nodes.
+func (s *Scope) NodeContent() map[model.Reference]bool {
+	out := map[model.Reference]bool{}
+	for _, side := range []*model.Snapshot{s.Desired, s.Base} {
+		if side == nil {
+			continue
+		}
+		for _, o := range slices.Concat(side.List(manifest.NodePool, ""), side.List(manifest.HostedCluster, "")) {
+			for _, ref := range kinds.NodeContent(o) {
+				out[ref] = true
+			}
+		}
+	}
+	return out
 }

@@ -13,6 +13,9 @@ import (
 // a label selector becomes a Link without a name.
 type Link struct{ Group, Kind, Name string }
 
+// AnyName stands for a name that cannot be computed.
+const AnyName = ""
+
 // HasKind reports whether the link matches the kind.
 func (l Link) HasKind(gk model.GroupKind) bool {
 	return matchesOrEmpty(l.Group, gk.Group) && matchesOrEmpty(l.Kind, gk.Kind)
@@ -22,6 +25,12 @@ func (l Link) HasKind(gk model.GroupKind) bool {
 // its default.
 func (l Link) Names(ref model.Reference) bool {
 	return l.HasKind(ref.GroupKind) && matchesOrEmpty(l.Name, ref.Name)
+}
+
+// HasMachines reports whether the objects of a kind are pools or clusters, including those of a product such as
+// EKS Anywhere and of the setting machineKinds.
+func HasMachines(gk model.GroupKind, machineKinds []Link) bool {
+	return OwnsMachines(gk) || RoleOf(gk) == Product || AnyHasKind(machineKinds, gk)
 }
 
 // AnyHasKind reports whether any of the links matches the kind.

@@ -226,3 +226,7 @@ func SkipsOutput(u *render.Unit) bool {
 func SyncsOnlyOnRequest(u *target.Unit) bool {
 	return definedBy(u, manifest.Application) && syncsManually(u)
 }
+
+// StepsAdvice says how to avoid a harmful state between the base and the head.
+const StepsAdvice = "use separate commits, and let each sync before you merge the next: first add the new values or settings " +
+	"and keep the old ones, then make the edit that relies on them, and then remove the old ones"

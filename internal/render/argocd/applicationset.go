@@ -1,12 +1,14 @@
 package argocd
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -180,6 +182,17 @@ func honorsOwnPolicy(r *render.Recipe) bool {
 }
 
 func isTrue(setting string) bool { return strings.EqualFold(setting, "true") }
+
+// GeneratorConfigMaps lists the ConfigMaps that the generators in the spec of an ApplicationSet read.
+func GeneratorConfigMaps(spec model.Value) (links []kinds.Link) {
+	for _, generator := range slices.Concat(Generators(spec, "plugin"), Generators(spec, "clusterDecisionResource")) {
+		ref := generator.Find("configMapRef")
+		if name := cmp.Or(ref.Find("name").Text(), ref.Text()); name != "" {
+			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name})
+		}
+	}
+	return links
+}
 
 // Generators returns the generators of one type, such as "clusters", from the spec of an ApplicationSet. It
 // includes those inside a matrix or merge generator.

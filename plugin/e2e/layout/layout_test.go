@@ -93,7 +93,7 @@ func list(t *testing.T) []pkg {
 
 func TestPackageMapsNameExistingFiles(t *testing.T) {
 	fileName := regexp.MustCompile(`[\w*]+\.go\b`)
-	for _, dir := range []string{"checks/machinepool", "checks/topology", "checks/rollout/internal/compare", "plugin/internal/gate/evaluate"} {
+	for _, dir := range []string{"checks/machinepool", "checks/topology", "checks/rollout/internal/compare", "plugin/internal/gate/evaluate", "plugin/internal/gate/evaluate/internal/gaps"} {
 		files := os.DirFS("../../../" + dir)
 		comment, err := fs.ReadFile(files, "doc.go")
 		require.NoError(t, err)

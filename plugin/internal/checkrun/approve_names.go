@@ -30,7 +30,7 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 		return nil
 	}
 
-	missing := lists.Filter(evaluation.Gaps, func(g evaluate.Gap) bool { return evaluate.LacksDownload(g) && !g.Excluded })
+	missing := lists.Filter(evaluation.Gaps, func(g evaluate.Gap) bool { return g.LacksDownload() && !g.Excluded })
 	names := req.quotedUnitNames(lists.Filter(missing, evaluate.Gap.Blocks))
 
 	// An unchanged release can be the cause too, as when it has the NodePools of an edited HostedCluster.

@@ -111,7 +111,7 @@ func (run *gateRun) hidesFailureFromCI() bool {
 func lacksDownloadsOf(release string, evaluation *evaluate.Result) bool {
 	return slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool {
 		lacksOnlyOldChart := g.InBase && g.Unit.OtherSide != nil && g.Unit.Definition != nil
-		return g.Unit.Key() == release && evaluate.LacksDownload(g) && !lacksOnlyOldChart
+		return g.Unit.Key() == release && g.LacksDownload() && !lacksOnlyOldChart
 	})
 }
 

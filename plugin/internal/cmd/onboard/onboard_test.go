@@ -26,7 +26,7 @@ func TestResult(t *testing.T) {
 	unknown, refused := &model.Finding{Rule: notKnownRule}, &model.Finding{Rule: "admission/refused"}
 	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
 	harmless := offline
-	harmless.Disposition = evaluate.NoEffect
+	harmless.Passes = true
 	for name, test := range map[string]struct {
 		CheckOutcome
 		want Result

@@ -147,7 +147,7 @@ func newShownResults(main mgmtResult) shownResults {
 		mgmt:        main.mgmt,
 		pools:       indexPools(main.Pools(main.mgmt.Desired, main.mgmt.Base)),
 		severities:  map[ruleAndObject]model.Severity{},
-		nodeContent: nodeContent(main.mgmt.Scope),
+		nodeContent: main.mgmt.Scope.NodeContent(),
 	}
 	for _, f := range main.Findings {
 		if key := ruleAndObjectOf(&f); shown.severities[key] != model.Error {

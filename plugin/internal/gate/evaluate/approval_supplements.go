@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // supplements returns the inputs of a chart or release that its approval stores beside the main digest.
@@ -91,7 +92,7 @@ func (d *unitDigests) repairedFolder(folder, key string) []approval.Supplement {
 		if !isUnpairedFolder || !base.IsUnbuilt() || base.Environment != folder || base.Key() != key {
 			continue
 		}
-		digest := removalDigest(base.ID)
+		digest := gaps.RemovalDigest(base.ID)
 		if head := target.Counterpart(base); head != nil {
 			digest = head.ApprovalDigest
 		}

@@ -150,7 +150,7 @@ func isUnusedChartFile(change *pipeline.Change, name string) bool {
 		if !slices.Contains(u.InputFiles, name) {
 			continue
 		}
-		if isVariantWith(u, name) && variantShowsEdit(u) {
+		if u.IsVariantWith(name) && u.VariantShowsEdit() {
 			return false // The chart was also rendered with this file as its values, and that shows the edit.
 		}
 		installsChartWithoutTheseValues := change.Files[name].IsUnusedValuesIn(u.Unit)

@@ -4,25 +4,25 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // joinClassEdits handles the edit of a ClusterClass in a repository with several unchanged HelmReleases
 // whose charts were not fetched. Each may contain Clusters of that class, and so fails the gate. The user
 // should not have to approve them one by one, so their requests become a single one that names the class.
 // Approvals of all the units, as earlier releases wrote them, also count.
-func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Change {
+func joinClassEdits(changes []Change, unrendered []Gap, units *target.Comparison) []Change {
 	// A gap is a part of a unit that was not rendered. If it blocks although it is unchanged, the cause is an
 	// edited class. Its digest identifies the request for its approval.
-	var edits []pipeline.ClassEdit
+	var edits []gaps.ClassEdit
 	digestsOfUnchanged := map[string]bool{}
-	for _, g := range gaps {
+	for _, g := range unrendered {
 		if g.Blocks() && !g.Changed {
-			edits = append(edits, g.classEdits...)
-			digestsOfUnchanged[g.approvalDigest] = true
+			edits = append(edits, g.ClassEdits...)
+			digestsOfUnchanged[g.ApprovalDigest] = true
 		}
 	}
 
@@ -37,8 +37,8 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 	}
 
 	how := "run with --fetch"
-	mayBeDeclaredUnrelated := func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.Advice.MayBeUnrelated }
-	if slices.ContainsFunc(gaps, mayBeDeclaredUnrelated) {
+	mayBeDeclaredUnrelated := func(g Gap) bool { return digestsOfUnchanged[g.ApprovalDigest] && g.Advice.MayBeUnrelated }
+	if slices.ContainsFunc(unrendered, mayBeDeclaredUnrelated) {
 		how = "run with --fetch, use --unrelated to name those that create no machines"
 	}
 

@@ -3,7 +3,7 @@
 //
 // Run passes the change through stages that return values:
 //
-//	findGaps       lists the gaps, the parts that could not be rendered (gaps.go)
+//	gaps.Find      lists the gaps, the parts that could not be rendered, and says whether each passes
 //	prepare        gives both sides of a management cluster as its API server stores them (input.go)
 //	evaluateManagementCluster
 //	               gives each of its pools a verdict (management_cluster.go), which relies on no
@@ -31,15 +31,10 @@
 // # Files
 //
 //	evaluate.go, options.go, result.go                Run, with its input and output
-//	gap*.go, build_errors.go, unknown_output.go       what was not rendered, and whether that passes
-//	broken_units.go, repairs.go, stops.go             units that do not build, or are not applied
-//	unrelated*.go, dependency_closure.go              whether pools need what was not rendered
-//	add_on*.go, hidden_dependencies.go                whether pools need the objects of an add-on
+//	gaps.go, unknown_output.go, unread_kinds.go       what follows from the gaps, and kinds to read again
 //	hidden_readers.go, placeholders.go                values whose reader or content is missing
 //	generator_*.go, cluster_secrets.go                ApplicationSets that need data from outside git
-//	removed_folders.go, unread_kinds.go               folders that are gone, and kinds to read again
 //	only_in_base.go, without_base.go                  input that lacks one side
-//	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change
 //	intermediate_states*.go                           a commit that reaches the cluster in steps
 //	alternatives*.go                                  the further definitions of a repeated name
 //	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
@@ -54,12 +49,13 @@
 //	relation*.go, parts.go, users.go                  which objects a pool reads
 //	wrappers.go, unwrap.go, embedded_pools.go         manifests inside other objects
 //	unit*.go                                          the dispositions and digests of units
-//	file*.go, chart_files.go, unread.go, moved.go     the dispositions of files
+//	file*.go, chart_files.go, unread.go               the dispositions of files
 //	machine_charts.go, declare_release.go             files that may be the values of a chart
 //	other_effects.go                                  what an error says about the rest of the change
 //	gate*.go, enforce.go, evidence.go, remedies.go    the decision, and its advice
 //	approver.go, subject.go, *approval*.go            which approval covers a change
-//	changing_units.go                                 which pools the approval of a unit covers
+//	changing_units.go, repairs.go                     which pools the approval of a unit covers
+//	hidden_branches.go                                approvals of charts whose output may not show a change
 //	former_*.go                                       what earlier releases have stored
 //
 // # Terms

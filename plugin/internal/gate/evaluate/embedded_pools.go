@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -123,7 +124,7 @@ func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Chang
 		request := approvalRequest{
 			Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
 			Message: entry.Title() + ": " + reason, Note: reason, OrReview: true,
-			Digest: removalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
+			Digest: gaps.RemovalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
 		}
 		entry.needed = &neededApproval{request: request}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/waiting"
@@ -20,12 +21,12 @@ import (
 func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// First find the gaps, the parts that could not be rendered. Their objects look removed, and must not
 	// count as deleted. Between git revisions, the error of a broken unit is returned only further down.
-	gaps, buildErr := findGaps(change, options.MachineKinds)
+	unrendered, buildErr := gaps.Find(change, judgeClassEdits(change), options.MachineKinds)
 	if buildErr != nil && !change.ComparesRevisions() {
 		return nil, buildErr
 	}
-	unitsWithoutOutput := findUnitsWithoutOutput(gaps)
-	incompleteRevisions := revisionsWithUnknownOutput(gaps)
+	unitsWithoutOutput := findUnitsWithoutOutput(unrendered)
+	incompleteRevisions := revisionsWithUnknownOutput(unrendered)
 
 	// A commit arrives in steps, so the cluster may get a state that neither revision has.
 	intermediateVerdicts, err := evaluateIntermediateStates(change, incompleteRevisions, options)
@@ -62,9 +63,9 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// "Nothing rolls" is true only if every change is accounted for. That needs all verdicts, since a
 	// class that one management cluster gets may be used in another.
 	digests := &unitDigests{change: change}
-	objects := accountForObjects(change, mgmtResults, gaps, digests, kapp, options)
-	units := accountForUnits(change, gaps)
-	files, counts := accountForFiles(change, gaps, options.MachineKinds)
+	objects := accountForObjects(change, mgmtResults, unrendered, digests, kapp, options)
+	units := accountForUnits(change, unrendered)
+	files, counts := accountForFiles(change, unrendered, options.MachineKinds)
 	skipped := skippedEdits(mgmtResults, options.MachineKinds)              // those that Flux or Argo CD is told not to apply
 	wrappers, err := accountForUnreadWrappers(mgmtResults[0].mgmt, options) // A live base is one management cluster.
 	if err != nil {
@@ -82,7 +83,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 
 	// The command that accepts a refusal also approves what the edit then does, so the report must show that.
-	ifAccepted, err := previewAcceptance(change, mgmtResults, objects, gaps, options)
+	ifAccepted, err := previewAcceptance(change, mgmtResults, objects, unrendered, options)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +110,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Verdicts:           gateOutput.Verdicts,
 		Gate:               gateOutput.approvals,
 		Changes:            changes,
-		Gaps:               gaps,
+		Gaps:               unrendered,
 		MissingEvidence:    rules.NotEvaluated(missing),
 		Predictions:        predictions,
 		IfAccepted:         ifAccepted,
@@ -135,7 +136,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		}
 	}
 	result.Merge(describeChanges(changes))
-	result.Merge(describeAssumptions(gaps))
+	result.Merge(gaps.DescribeAssumptions(unrendered))
 	result.Merge(warnOfIgnoredChartEdits(change, mgmtResults))
 	result.Merge(model.Result{NotEvaluated: result.MissingEvidence})
 	return result, nil

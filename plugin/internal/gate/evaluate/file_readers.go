@@ -68,7 +68,7 @@ func (use fileUse) with(u *target.Unit, changedGap *Gap) fileUse {
 
 	switch {
 	case changedGap != nil:
-		return use.inheriting(changedGap.Disposition, "it belongs to "+unitEntryForGap(*changedGap).Title())
+		return use.inheriting(dispositionOfGap(*changedGap), "it belongs to "+unitEntryForGap(*changedGap).Title())
 	case u.NotApplied:
 		return use // Its objects are not compared, so it has no result to pass on.
 	case u.Kind == string(discover.Template): // Jinja or the like; an edit would be a changed gap.
@@ -82,7 +82,7 @@ func strictestChangedGaps(gaps []Gap) map[*target.Unit]*Gap {
 	byUnit := map[*target.Unit]*Gap{}
 	for i := range gaps {
 		g := &gaps[i]
-		if known := byUnit[g.Unit]; g.Changed && (known == nil || g.Disposition.isStricterThan(known.Disposition)) {
+		if known := byUnit[g.Unit]; g.Changed && (known == nil || dispositionOfGap(*g).isStricterThan(dispositionOfGap(*known))) {
 			byUnit[g.Unit] = g
 		}
 	}
@@ -99,8 +99,8 @@ func accountsForFile(change *pipeline.Change, u *target.Unit, name string) bool 
 	}
 	// A variant is a trial render of a chart with a file that looks like its values. The guess counts only
 	// if the output has pools, and the chart evaluates the edited values.
-	if isVariantWith(u, name) {
-		return variantShowsEdit(u)
+	if u.IsVariantWith(name) {
+		return u.VariantShowsEdit()
 	}
 	return true
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // This file keeps the stored approvals of charts valid. Suppose that no HelmRelease installs the chart shop,
@@ -33,10 +34,10 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 	}
 
 	changedGaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return isNewOrChangedGap(withDefaults, gap) })
-	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
+	digestOf := func(gap render.Gap) string { return gaps.ApprovalDigest(withDefaults, gap) }
 	if !variant.Edited { // The values are unchanged.
 		// Only the chart is edited, so any approval of that edit counts, also one for a gap of the base.
-		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(withDefaults.BaseVersion()))
+		return append(lists.Map(changedGaps, digestOf), gaps.BaseApprovalDigest(withDefaults.BaseVersion()))
 	}
 
 	// The values file is edited, as in the example. Only an approval of the chart's unused values files
@@ -64,7 +65,7 @@ func digestsBeforeVariants(g Gap) []string {
 	if !isChart {
 		return nil
 	}
-	if len(g.classEdits) > 0 { // It may use an edited class.
+	if len(g.ClassEdits) > 0 { // It may use an edited class.
 		return nil // the approval must also cover that ClusterClass edit, which the digests below do not
 	}
 
@@ -75,7 +76,7 @@ func digestsBeforeVariants(g Gap) []string {
 		}
 		mayBeClosedByVariant := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
 		if mayBeClosedByVariant && isNewOrChangedGap(head, gap) {
-			digests = append(digests, gapApprovalDigest(head, gap))
+			digests = append(digests, gaps.ApprovalDigest(head, gap))
 		}
 	}
 	return digests

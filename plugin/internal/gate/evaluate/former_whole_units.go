@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // This file keeps one kind of stored approval valid. It concerns a kustomization that patches a remote
@@ -117,7 +118,7 @@ func (a approver) formerRequests(u *target.Unit) []approvalRequest {
 		requests = append(requests, approvalRequest{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Target: u.Environment, Digest: digest})
 	}
 	if base != nil && patchesMissingRemoteBase(base) {
-		add(base.ID, baseApprovalDigest(base))
+		add(base.ID, gaps.BaseApprovalDigest(base))
 	}
 	if head == nil || !patchesMissingRemoteBase(head) {
 		return requests

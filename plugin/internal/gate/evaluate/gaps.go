@@ -1,175 +1,54 @@
 package evaluate
 
 import (
-	"slices"
-	"sync"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
-// This file finds the gaps: the parts of a Kustomization, HelmRelease or other unit that could not be
-// rendered. Without --fetch, the remote base in this kustomization is one:
-//
-//	resources:
-//	- https://git.example.com/team/addons//base?ref=v1
-//
-// Its objects cannot be compared, so the gaps of the two revisions are compared instead:
-//
-//	Base      Head      Result
-//	?ref=v1   ?ref=v1   an unchanged gap, which normally passes
-//	?ref=v1   ?ref=v2   a changed gap of the head, which normally needs an approval
-//	?ref=v1   no entry  a changed gap of the base, whose objects may be pruned
-//
-// gap_rules.go decides whether a gap passes, and build_errors.go whether it ends the run with an error.
+// Gap is a part of the input that was not rendered, such as a remote chart that was not downloaded.
+type Gap = gaps.Gap
 
-// findGaps lists the gaps of both revisions. The list is complete even if the change breaks a unit.
-func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
-	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
-	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
-	f.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
-	f.supportingNamespaces = sync.OnceValue(f.findSupportingNamespaces)
-	f.configUses = sync.OnceValue(f.findConfigUses)
-	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
-	f.valueSources = sync.OnceValue(f.findValueSources)
-	f.hostKinds = sync.OnceValue(f.findHostKinds)
-	f.neededObjects = sync.OnceValue(func() neededObjects { return findNeededObjects(change, machineKinds) })
-
-	f.collectFromHead()
-	f.collectFromBase()
-	f.collectFromIntermediateStates()
-	return f.found, f.buildErr
+// AddOnsToTrace lists the add-ons that the caller must render again, with their hidden values traced, before it
+// calls Run.
+func AddOnsToTrace(change *pipeline.Change, machineKinds []kinds.Link) []*render.Unit {
+	return gaps.AddOnsToTrace(change, judgeClassEdits(change), machineKinds)
 }
 
-// gapFinder collects the gaps of one change. Its function fields compute their results when first
-// needed.
-type gapFinder struct {
-	change       *pipeline.Change
-	classEdits   []pipeline.ClassEdit
-	machineKinds []kinds.Link
-	// poolDependencies are the ConfigMaps and Secrets that pools depend on.
-	poolDependencies     func() []model.Reference
-	poolNamespaces       func() poolNamespaceList
-	supportingNamespaces func() poolNamespaceList
-	configUses           func() []configUse
-	// neededObjects also says which ConfigMaps and Namespaces of pools git does not deliver.
-	neededObjects func() neededObjects
-	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
-	valueSources func() []valueSource
-	// hostKinds are kinds such as BareMetalHost, if a pool uses their provider.
-	hostKinds       func() []model.GroupKind
-	copiesOfRemoved func() map[string][]string
-	// hasOnlyUnusedEdits caches the comparison of an ApplicationSet, which may have a gap for each folder.
-	hasOnlyUnusedEdits manifest.Memo[*target.Unit, bool]
-	appSetChanges      manifest.Memo[*target.Unit, apply.AppSetChange]
-	appSetRisks        manifest.Memo[*target.Unit, gapRisks]
-	found              []Gap
-	// buildErr is the error for the first unit that the change breaks.
-	buildErr error
+// AnyDeliversPoolDependency reports whether one of the units renders the Namespace or a ConfigMap of a pool.
+func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds []kinds.Link) bool {
+	return gaps.AnyDeliversPoolDependency(change, units, machineKinds)
 }
 
-func (f *gapFinder) collectFromHead() {
-	candidateGaps := f.change.CandidateGaps()
-	for _, u := range f.change.Units.Head {
-		if !u.SelectedOnEitherSide() { // The user has not selected it.
-			continue
-		}
-		// Skip a folder that the change takes out of `resources`. A file that its kustomization.yaml does not
-		// list (NotApplied) is kept, because its gap is what tells the user so.
-		onlyBaseAppliesIt := u.Undelivered && !u.NotApplied
-		if onlyBaseAppliesIt {
-			continue
-		}
-		gaps := u.Gaps
-		if !f.change.Live { // add the gaps that only the comparison of both revisions shows
-			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u), apply.HelmSwitchGaps(u), candidateGaps[u])
-		}
-		for _, gap := range gaps {
-			f.addHeadGap(u, gap)
-		}
-		f.addStops(u) // faults that keep Flux from applying the unit
+// EndangersMorePools reports whether only the second of two evaluations shows a risk to pools without a verdict.
+func EndangersMorePools(first, second []Gap) bool { return gaps.EndangersMorePools(first, second) }
+
+func dispositionOfGap(g Gap) Disposition {
+	switch {
+	case g.Blocks():
+		return Unaccounted
+	case g.Excluded:
+		return Excluded
 	}
+	return NoEffect
 }
 
-// collectFromBase runs second. It skips a unit that already fails the gate in the head, by itself or
-// through a parent that was not built, so that one change needs only one approval.
-func (f *gapFinder) collectFromBase() {
-	blocked := target.UnitSet{}
-	for _, g := range f.found {
-		if g.Blocks() {
-			blocked[g.Unit] = true
-		}
-	}
-	for _, u := range target.DeliveredUnits(f.change.Units.Base) {
-		inHead, unbuiltParent := target.Counterpart(u), target.UnbuiltParentInOtherRevision(u)
-		alreadyBlocked := blocked[inHead] || blocked[unbuiltParent]
-		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
-			f.addBaseGaps(u)
-			f.addHiddenDependency(u)
-		}
-	}
+// judgeClassEdits says of each edit of a ClusterClass whether it may roll the Clusters inside a gap.
+func judgeClassEdits(change *pipeline.Change) []gaps.ClassEdit {
+	return lists.Map(change.ClassEdits(), func(edit pipeline.ClassEdit) gaps.ClassEdit {
+		return gaps.ClassEdit{ClassEdit: edit, MayRoll: classEditMayRoll(edit)}
+	})
 }
 
-// collectFromIntermediateStates adds the states between base and head that could not be rendered. It runs last, so
-// that a unit which fails the gate anyway keeps its one approval.
-func (f *gapFinder) collectFromIntermediateStates() {
-	for _, state := range f.change.UnrenderedStates {
-		u := state.Unit
-		gap := render.Gap{
-			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: state.Gap.Bounds, Excluded: u.Excluded || state.Gap.Excluded,
-			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + state.Gap.Reason,
-			Advice:  render.FinalAdvice(model.Advise(stepsAdvice)),
-			Digests: render.GapDigests{Inputs: model.IntermediateStateNoteID},
-		}
-		coversIt := func(g Gap) bool {
-			isRepetition := g.Reason == gap.Reason && g.Extent == gap.Extent
-			return g.Unit.IsVersionOf(u) && (g.Blocks() || isRepetition)
-		}
-		if u.SelectedOnEitherSide() && !slices.ContainsFunc(f.found, coversIt) {
-			f.addHeadGap(u, gap)
-		}
-	}
-}
-
-// isAssumedToStay reports whether a plain file of the base is missing from an input that may be partial.
-// With `check -f one.yaml --base all/`, the other files are not deleted, unless --prune says so.
-func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
-	if f.change.ComparesRevisions() || f.change.Prune {
+func classEditMayRoll(edit pipeline.ClassEdit) bool {
+	c := compareObjects(edit.Old, edit.Object, edit.WhyMayChange)
+	if c == nil { // It is unchanged.
 		return false
 	}
-	return u.IsRemoved() && !u.IsControllerManaged()
-}
-
-// add decides whether a gap passes, and records it.
-//
-// The user may have excluded the gap with --unrelated. If it affects pools all the same, as by changing a
-// ConfigMap that one uses, RefuteByEdit ends that exclusion. That may reword the gap, so the caller passes
-// describe instead of a finished message.
-func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
-	g.risks = f.risksOf(g)
-	refutation := f.whyNotUnrelated(g)
-	if refutation != "" || g.risks.blocksDespiteUnrelated {
-		g.Gap = g.Unit.RefuteByEdit(g.Gap)
-	}
-	g.Message = describe(g.Gap)
-
-	facts := f.factsOf(g)
-	g.Disposition, g.Why = facts.disposition()
-	g.passesOnlyByOutput = facts.passesOnlyByOutput()
-	g.Excluded = g.Disposition == Excluded
-	if refutation != "" && !g.risks.blocksDespiteUnrelated {
-		g.Message += "; " + refutation
-	}
-	if g.Blocks() && g.risks.exist() {
-		g.Message += g.risks.describe()
-		g.Advice = adviceForRisks(g)
-	} else if folder, found := IgnorableFolder(g); found {
-		g.Advice = folder.Advice(g.Gap)
-	}
-	f.found = append(f.found, f.withDigestsOfAppSet(g))
+	c.role = kinds.RoleOf(edit.Object.GroupKind())
+	mayChangeUnseen := c.hiddenChange != "" // as with another encrypted value
+	return mayChangeUnseen || !c.isHarmless()
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -26,7 +27,7 @@ func (s poolSet) mayRead(o *model.Object) bool {
 	case kinds.ManagedClusterSet:
 		return s.usesPlacements()
 	case kinds.ManagedClusterSetBinding:
-		return s.mayUsePlacement(o.Namespace, anyName)
+		return s.mayUsePlacement(o.Namespace, kinds.AnyName)
 	case kinds.Placement, kinds.PlacementRule:
 		return s.mayUsePlacement(o.Namespace, o.Name)
 	case kinds.PlacementDecision:
@@ -34,7 +35,7 @@ func (s poolSet) mayRead(o *model.Object) bool {
 		return s.mayUsePlacement(o.Namespace, placement)
 	case manifest.ConfigMap:
 		link := kinds.Link{Kind: o.Kind, Name: o.Name}
-		return s.mayReadIn(o.Namespace) && slices.Contains(generatorConfigMaps(s.unit.Definition.Find("spec")), link)
+		return s.mayReadIn(o.Namespace) && slices.Contains(argocd.GeneratorConfigMaps(s.unit.Definition.Find("spec")), link)
 	}
 	// The Secrets of a Cluster generator need no rule here, because rendering shows their effect.
 	return hasDecisions && s.mayReadIn(o.Namespace) && render.IsClusterSecret(o)
@@ -53,7 +54,7 @@ func (s poolSet) likelyReadsIn(namespace string) bool {
 	return mayBeSameNamespace(namespace, s.unit.Namespace) || slices.Contains(usualArgoCDNamespaces, namespace)
 }
 
-func (s poolSet) usesPlacements() bool { return s.mayUsePlacement(anyName, anyName) }
+func (s poolSet) usesPlacements() bool { return s.mayUsePlacement(kinds.AnyName, kinds.AnyName) }
 
 // mayUsePlacement reports whether a generator reads the decisions of a Placement, or a GitOpsCluster registers
 // the clusters of that Placement with Argo CD.
@@ -69,7 +70,7 @@ func (s poolSet) mayUsePlacement(namespace, name string) bool {
 
 var decisionSuffix = regexp.MustCompile(`-decision-\d+$`)
 
-// placementOf returns anyName unless a generator names one Placement. The decisions of the Placement sites have
+// placementOf returns kinds.AnyName unless a generator names one Placement. The decisions of the Placement sites have
 // that name in a label, and are themselves named sites-decision-1 and so on.
 func placementOf(generator model.Value) string {
 	name := decisionSuffix.ReplaceAllString(generator.Find("name").Text(), "")
@@ -78,7 +79,7 @@ func placementOf(generator model.Value) string {
 
 func mayBeSameName(a, b string) bool {
 	isUnknown := func(name string) bool {
-		return name == anyName || manifest.IsComputed(name) || strings.Contains(name, "{{")
+		return name == kinds.AnyName || manifest.IsComputed(name) || strings.Contains(name, "{{")
 	}
 	return a == b || isUnknown(a) || isUnknown(b)
 }

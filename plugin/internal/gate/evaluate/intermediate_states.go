@@ -87,8 +87,6 @@ const (
 	splitAdvice = "use two commits, and let the first sync before you merge the second " +
 		"(to rename a value, first commit a chart that has a higher version and reads both names, and then the values; " +
 		"to keep an old default, first commit the values, and then the chart with a higher version)"
-	stepsAdvice = "use separate commits, and let each sync before you merge the next: first add the new values or settings " +
-		"and keep the old ones, then make the edit that relies on them, and then remove the old ones"
 )
 
 // harm ranks what a verdict means for existing machines.
@@ -160,7 +158,7 @@ func realStatesWithAdvice(verdicts []intermediateVerdict, bumpWouldHarm bool) []
 		}
 		switch {
 		case intermediate.Order == pipeline.OtherOrder:
-			intermediate.advice = stepsAdvice
+			intermediate.advice = apply.StepsAdvice
 		case intermediate.Order == pipeline.OldChartStays && !bumpWouldHarm:
 			intermediate.advice = bumpAdvice
 		default:

@@ -89,7 +89,7 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 		written, _ := asWritten(mgmt, c)
 		return render.ApprovalDigestOfSpec(written)
 	}
-	// This is baseApprovalDigest. The digest of a wrapper without pools has only its identity.
+	// This is gaps.BaseApprovalDigest. The digest of a wrapper without pools has only its identity.
 	id := render.ID{Kind: c.new.Kind, Namespace: c.new.Namespace, Name: c.new.Name}
 	withoutPools := manifest.Hash(id.Key(), render.DestinationOf(c.new))
 	return manifest.Hash(render.ApprovalDigestOfSpec(&render.Object{Object: c.old}), withoutPools)

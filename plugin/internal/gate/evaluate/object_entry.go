@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -71,7 +72,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	}
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
 		needed.formerDigests = []string{needed.request.Digest}
-		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
+		needed.request.Digest = gaps.RemovalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
 	}
 	if c.base == clusterBase && c.action != deleted && c.new != nil && inventory.IsInstaller(o.GroupKind()) {
 		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
@@ -112,10 +113,10 @@ func (c *objectChange) advice() model.Advice {
 // classEditsOfUnits returns the edited ClusterClasses and templates that another approval covers. If a
 // HelmRelease cannot be rendered (a Gap), it may hide Clusters of an edited class. It then blocks the gate,
 // and its approval includes the edit of that class.
-func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
+func classEditsOfUnits(unrendered []Gap) map[objectKey]bool {
 	out := map[objectKey]bool{}
-	for _, g := range lists.Filter(gaps, Gap.Blocks) {
-		for _, edit := range g.classEdits {
+	for _, g := range lists.Filter(unrendered, Gap.Blocks) {
+		for _, edit := range g.ClassEdits {
 			out[objectKey{edit.Object.Reference(), edit.Target}] = true
 		}
 	}

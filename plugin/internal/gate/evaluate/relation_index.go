@@ -2,7 +2,6 @@ package evaluate
 
 import (
 	"maps"
-	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -39,7 +38,7 @@ type relations struct {
 	clusterInputs func() *kinds.IndirectInputs
 	// referencedParts are the objects that pools and Clusters refer to, before or after the change.
 	referencedParts func() *kinds.Required
-	poolNamespaces  func() poolNamespaceList
+	poolNamespaces  func() pipeline.PoolNamespaces
 	poolSets        []poolSet
 	// baseIsPlain is true if the base may be a cluster or a dump.
 	baseIsPlain bool
@@ -54,7 +53,7 @@ type releaseInput struct {
 func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds []kinds.Link) *relations {
 	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
 	for _, evaluated := range mgmtResults {
-		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.Scope))
+		maps.Copy(r.nodeContent, evaluated.mgmt.Scope.NodeContent())
 	}
 
 	units := change.Units.HeadAndBase()
@@ -82,7 +81,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })
-	r.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
+	r.poolNamespaces = sync.OnceValue(func() pipeline.PoolNamespaces { return change.PoolNamespaces(machineKinds) })
 	r.poolSets = findPoolSets(change)
 	r.baseIsPlain = change.BaseIsPlain()
 	return r
@@ -106,22 +105,6 @@ func inputsOfDefinitions(units []*target.Unit) []releaseInput {
 	for _, u := range units {
 		if u.IsControllerManaged() {
 			out = append(out, inputsOf(u, kinds.Links(u.Definition.Find("spec")))...)
-		}
-	}
-	return out
-}
-
-// nodeContent lists the ConfigMaps and Secrets of a management cluster whose content reaches nodes.
-func nodeContent(s *pipeline.Scope) map[model.Reference]bool {
-	out := map[model.Reference]bool{}
-	for _, side := range []*model.Snapshot{s.Desired, s.Base} {
-		if side == nil {
-			continue
-		}
-		for _, o := range slices.Concat(side.List(manifest.NodePool, ""), side.List(manifest.HostedCluster, "")) {
-			for _, ref := range kinds.NodeContent(o) {
-				out[ref] = true
-			}
 		}
 	}
 	return out

@@ -10,10 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -21,6 +21,9 @@ import (
 // shows: how to supply a missing value, or that a file is a template which should be ignored.
 
 const notKnownRule = "rollout/not-known"
+
+// ReportsUnknownEffect is true for the finding with which the gate blocks what it could not evaluate.
+func ReportsUnknownEffect(f model.Finding) bool { return f.Rule == notKnownRule }
 
 // withRemedies adds to each finding about an unknown pool the advice that was recorded with its verdict.
 func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []rollout.Rollout) []model.Finding {
@@ -85,9 +88,9 @@ func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) 
 			continue
 		}
 		if f.Fix == nil {
-			f.Fix = &model.Fix{Description: ignoreUndelivered(f.File)}
+			f.Fix = &model.Fix{Description: gaps.IgnoreUndelivered(f.File)}
 		} else {
-			f.Fix = model.PrependRemedy(f.Fix, ignoreUndelivered(f.File))
+			f.Fix = model.PrependRemedy(f.Fix, gaps.IgnoreUndelivered(f.File))
 		}
 	}
 	return findings
@@ -97,28 +100,6 @@ func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) 
 func isOnlyInPlainUnits(change *pipeline.Change, file string) bool {
 	readers := lists.Filter(change.Units.Head, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, file) })
 	return len(readers) > 0 && !slices.ContainsFunc(readers, (*target.Unit).IsControllerManaged)
-}
-
-// IgnorableFolder returns the folder to leave out, if a gap blocks only because of a template that nothing installs.
-func IgnorableFolder(g Gap) (render.IgnorableFolder, bool) {
-	if !g.Blocks() || !g.Changed {
-		return render.IgnorableFolder{}, false
-	}
-	return ignorableInBothRevisions(g.Unit, g.Gap)
-}
-
-// ignorableInBothRevisions keeps a report from proposing to hide a change that takes the pools out of a folder.
-func ignorableInBothRevisions(u *target.Unit, gap render.Gap) (render.IgnorableFolder, bool) {
-	folder, found := render.FindIgnorableFolder(u.Unit, gap)
-	if found && u.InBothRevisions() {
-		_, found = render.FindIgnorableFolder(u.OtherSide.Unit, gap)
-	}
-	return folder, found
-}
-
-// ignoreUndelivered is the remedy for a file or folder that is probably a template.
-func ignoreUndelivered(name string) string {
-	return "if " + name + " is only a template that is never applied, leave it out with " + shell.Command("--ignore %s", name)
 }
 
 // IgnoreTemplate is the remedy for a template of clusterctl.

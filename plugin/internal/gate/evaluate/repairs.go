@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // A repair makes a Kustomization or other unit build that does not build in the base:
@@ -50,7 +51,7 @@ func (a approver) approvalOfRepairedAncestor(u *target.Unit) gate.Approval {
 		}
 
 		// This is what a run in a shallow clone asks the user to approve.
-		request := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
+		request := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: gaps.BaseApprovalDigest(broken)}
 		if answer := a.matcher.Unit(request); isApprovedNowOrLater(answer) {
 			return answer
 		}

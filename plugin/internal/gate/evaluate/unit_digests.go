@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
 )
 
 // unitDigests computes what the approval of a HelmRelease, chart or other unit stores. The approval counts
@@ -41,7 +42,7 @@ func findApprovable(change *pipeline.Change, folder string) map[string]approvabl
 	for _, u := range change.Units.Base {
 		removedBySync := change.Live && u.IsRemoved()
 		if removedBySync && out[u.Key()].digest == "" {
-			out[u.Key()] = approvableUnit{digest: baseApprovalDigest(u)}
+			out[u.Key()] = approvableUnit{digest: gaps.BaseApprovalDigest(u)}
 		}
 	}
 	return out

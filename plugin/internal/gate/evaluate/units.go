@@ -64,26 +64,26 @@ func unitEntry(u *target.Unit, at model.Position, d Disposition, reason string) 
 
 // strictest returns the first of the gaps with the lowest disposition. Unaccounted is the lowest of all.
 func strictest(gaps []Gap) Gap {
-	return slices.MinFunc(gaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
+	return slices.MinFunc(gaps, func(a, b Gap) int { return cmp.Compare(dispositionOfGap(a), dispositionOfGap(b)) })
 }
 
 // unitEntryForGap returns the entry of a unit for one of its gaps. If that fails the gate, the entry says
 // which approval it needs.
 func unitEntryForGap(g Gap) Change {
 	u := g.Unit
-	c := unitEntry(u, g.Position, g.Disposition, g.Why)
+	c := unitEntry(u, g.Position, dispositionOfGap(g), g.Why)
 	if !g.Blocks() {
 		return c
 	}
 	advice := g.Advice.Final()
 	c.needed = &neededApproval{request: approvalRequest{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
-		Message: g.Message, How: advice.Text, OrReview: advice.OrReview, Digest: g.approvalDigest, Position: g.Position,
+		Message: g.Message, How: advice.Text, OrReview: advice.OrReview, Digest: g.ApprovalDigest, Position: g.Position,
 	}}
 	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
-	if g.coveringDigest != "" {
+	if g.CoveringDigest != "" {
 		covering := c.needed.request
-		covering.Digest = g.coveringDigest
+		covering.Digest = g.CoveringDigest
 		c.needed.coveredBy = []approvalRequest{covering}
 	}
 	if u.IsControllerManaged() {

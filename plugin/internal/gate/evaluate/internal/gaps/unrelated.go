@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -15,10 +15,10 @@ import (
 //   - The chart that installs Cluster API, Flux or Argo CD is removed, and its CRDs with it.
 //   - A patch for the remote resource targets an object that pools need, such as their Namespace.
 //
-// gap_risks.go adds the Namespaces and ConfigMaps that rendering shows an ApplicationSet to delete or edit.
+// risks.go adds the Namespaces and ConfigMaps that rendering shows an ApplicationSet to delete or edit.
 
 // whyNotUnrelated says how a changed gap may affect pools although it makes none, or returns "".
-func (f *gapFinder) whyNotUnrelated(g Gap) string {
+func (f *finder) whyNotUnrelated(g Gap) string {
 	if !f.change.ComparesRevisions() || !g.Changed {
 		return ""
 	}
@@ -44,7 +44,7 @@ func removesController(g Gap) bool {
 
 // removesGitOpsToolOfPools reports whether a gap that the change removes installs Flux or Argo CD in a
 // cluster where that tool applies pools.
-func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
+func (f *finder) removesGitOpsToolOfPools(g Gap) bool {
 	if !g.InBase { // The change does not remove the gap.
 		return false
 	}

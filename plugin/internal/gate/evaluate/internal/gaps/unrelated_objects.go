@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -16,7 +16,7 @@ import (
 // rendered. The object is known only by a kind and perhaps a name, such as the target of a kustomize patch.
 //
 // Pools need an object if they refer to it, or if the HelmRelease or other unit that delivers them reads it.
-func (f *gapFinder) poolsDependOn(g Gap, link kinds.Link) bool {
+func (f *finder) poolsDependOn(g Gap, link kinds.Link) bool {
 	switch {
 	case link.Kind == manifest.CRD.Kind:
 		return f.poolsNeedCRD(g, link.Name)
@@ -35,7 +35,7 @@ func (f *gapFinder) poolsDependOn(g Gap, link kinds.Link) bool {
 
 // holdsValuesOfMachines reports whether any unit, even that of the gap itself, takes values for its machines
 // from a ConfigMap or Secret.
-func (f *gapFinder) holdsValuesOfMachines(link kinds.Link) bool {
+func (f *finder) holdsValuesOfMachines(link kinds.Link) bool {
 	return slices.ContainsFunc(f.valueSources(), func(v valueSource) bool {
 		return v.feedsMachines && v.kind == link.Kind && v.name == link.Name
 	})
@@ -43,7 +43,7 @@ func (f *gapFinder) holdsValuesOfMachines(link kinds.Link) bool {
 
 // poolsNeedUnrenderedObjectOfKind reports whether pools need an object of some kind that no unit renders. Only
 // such an object can be in a gap.
-func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
+func (f *finder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
 	referenced := f.allReferencedObjects()
 	rendered := map[kinds.Link]bool{}
 	for _, u := range target.DeliveredUnits(f.change.Units.Head) {
@@ -63,8 +63,8 @@ func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
 }
 
 // allReferencedObjects lists what any pool or unit refers to.
-func (f *gapFinder) allReferencedObjects() []kinds.Link {
-	links := lists.Map(f.poolNamespaces().matching(anyName), func(name string) kinds.Link { return kinds.Link{Kind: manifest.Namespace.Kind, Name: name} })
+func (f *finder) allReferencedObjects() []kinds.Link {
+	links := lists.Map(f.poolNamespaces().Matching(kinds.AnyName), func(name string) kinds.Link { return kinds.Link{Kind: manifest.Namespace.Kind, Name: name} })
 	for _, ref := range f.poolDependencies() {
 		links = append(links, kinds.Link{Kind: ref.Kind, Name: ref.Name})
 	}
@@ -81,7 +81,7 @@ func (f *gapFinder) allReferencedObjects() []kinds.Link {
 
 // poolsNeedCRD reports whether a CRD defines pools, or the units that deliver them. An empty name
 // stands for any CRD of the gap.
-func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
+func (f *finder) poolsNeedCRD(g Gap, name string) bool {
 	if name == "" {
 		installsMachineController := len(g.Unit.ControllersIn(g.Gap)) > 0
 		return installsMachineController
@@ -99,7 +99,7 @@ func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 
 // isReadForPools reports whether another unit that may deliver pools reads a matching object, such as
 // its Flux source.
-func (f *gapFinder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
+func (f *finder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
 	for _, u := range f.change.Units.HeadAndBase() {
 		if u.IsVersionOf(owner) || !slices.ContainsFunc(u.LookedUpObjects, matches) {
 			continue

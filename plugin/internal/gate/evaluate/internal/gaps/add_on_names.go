@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -21,7 +21,7 @@ import (
 // neededObjects are the Namespaces and ConfigMaps of pools, in either revision.
 type neededObjects struct {
 	configMaps map[string]bool
-	namespaces func() poolNamespaceList
+	namespaces func() pipeline.PoolNamespaces
 	// undelivered has, by kind, those that git does not deliver to the pool's management cluster. It leaves out the
 	// destinations of ungenerated Applications, which Argo CD often creates itself.
 	undelivered map[string][]neededObject
@@ -35,7 +35,7 @@ type neededObject struct {
 
 func (n neededObjects) add(ref neededObject, isDelivered bool) {
 	if ref.GroupKind == manifest.ConfigMap {
-		n.configMaps[ref.Name], n.configMaps[anyName] = true, true
+		n.configMaps[ref.Name], n.configMaps[kinds.AnyName] = true, true
 	}
 	if !isDelivered {
 		n.undelivered[ref.Kind] = append(n.undelivered[ref.Kind], ref)
@@ -45,7 +45,7 @@ func (n neededObjects) add(ref neededObject, isDelivered bool) {
 func (n neededObjects) has(o *render.Object) bool { return n.includes(o.Link()) }
 
 func (n neededObjects) includes(link kinds.Link) bool {
-	return link.Kind == manifest.ConfigMap.Kind && n.configMaps[link.Name] || link.Kind == manifest.Namespace.Kind && n.namespaces().has(link.Name)
+	return link.Kind == manifest.ConfigMap.Kind && n.configMaps[link.Name] || link.Kind == manifest.Namespace.Kind && n.namespaces().Has(link.Name)
 }
 
 // mayBeUndelivered reports whether an object in a cluster, under another name, may be one that git seems to lack.
@@ -73,7 +73,7 @@ func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, ma
 
 func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neededObjects {
 	needed := neededObjects{configMaps: map[string]bool{}, undelivered: map[string][]neededObject{}}
-	needed.namespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
+	needed.namespaces = sync.OnceValue(func() pipeline.PoolNamespaces { return change.PoolNamespaces(machineKinds) })
 	inHead := findDeliveries(change.Units.Head)
 	addPools := func(units []*target.Unit, delivered deliveries) {
 		for _, u := range target.DeliveredUnits(units) {
@@ -90,7 +90,7 @@ func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neede
 	if !change.BaseIsPlain() {
 		addPools(change.Units.Base, findDeliveries(change.Units.Base))
 	}
-	for _, o := range storedObjects(change) { // A cluster has these objects, whoever delivered them.
+	for _, o := range change.StoredObjects() { // A cluster has these objects, whoever delivered them.
 		for _, ref := range namespaceAndConfigMapsOf(o, machineKinds) {
 			needed.add(neededObject{Reference: ref}, len(inHead[ref]) > 0)
 		}
@@ -104,7 +104,7 @@ func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs 
 	if gk == manifest.NodePool || gk == manifest.HostedCluster {
 		refs = lists.Filter(kinds.NodeContent(o), func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap })
 	}
-	if isKindWithMachines(gk, machineKinds) && manifest.CanDeleteNamespace(o.Namespace) {
+	if kinds.HasMachines(gk, machineKinds) && manifest.CanDeleteNamespace(o.Namespace) {
 		refs = append(refs, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
 	}
 	return refs

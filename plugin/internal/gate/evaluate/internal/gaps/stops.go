@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -17,7 +17,7 @@ import (
 
 // addStops handles the stops that the change adds to a unit. A certain one is an error. One that depends
 // on the state of the cluster needs an approval.
-func (f *gapFinder) addStops(u *target.Unit) {
+func (f *finder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
 		return
@@ -46,7 +46,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 
 // requireApprovalOfStops records uncertain stops in the way of a part that could not be rendered (a Gap),
 // which fails the gate until it is approved.
-func (f *gapFinder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) {
+func (f *finder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) {
 	stop := stops[0]
 	gap := render.Gap{
 		Position: stop.Position,
@@ -57,13 +57,13 @@ func (f *gapFinder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) 
 		Advice:   render.FinalAdvice(model.Advise(stop.How + ", or approve the change if " + stop.Unless)),
 	}
 	describe := func(gap render.Gap) string { return u.String() + " may not build: " + gap.Reason }
-	f.add(Gap{Gap: gap, Unit: u, Changed: true, approvalDigest: gapApprovalDigest(u, gap)}, describe)
+	f.add(Gap{Gap: gap, Unit: u, Changed: true, ApprovalDigest: ApprovalDigest(u, gap)}, describe)
 }
 
 // poolUnitsStoppedBy lists the units with pools that Flux no longer applies: u, and those that wait for it.
 // If the build of u fails, a unit counts if it may have pools. A broken dependsOn is milder, as u only
 // waits, so then a unit counts only if it is known to have pools.
-func (f *gapFinder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*target.Unit {
+func (f *finder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*target.Unit {
 	if slices.ContainsFunc(stops, stopsBuild) {
 		return lists.Filter(f.withDependents(u, waitsFor), f.mayDeliverPools)
 	}
@@ -77,7 +77,7 @@ func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependen
 
 // isKnownToDeliverPools reports whether a unit or a descendant has pools in its output or, if its chart was
 // not downloaded, shows other signs of them. To miss such a chart is safe: its changes fail the gate anyway.
-func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
+func (f *finder) isKnownToDeliverPools(u *target.Unit) bool {
 	isPool := target.ShapesMachines(f.machineKinds)
 	if target.HoldsPools(u.Unit, isPool) || u.ShowsPools() {
 		return true
@@ -103,7 +103,7 @@ func digestOfStops(stops []render.Stop) string {
 }
 
 // withDependents lists a stopped unit, and all that wait for it directly or indirectly.
-func (f *gapFinder) withDependents(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
+func (f *finder) withDependents(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
 	units := []*target.Unit{stopped}
 	seen := target.UnitSet{stopped: true}
 	for next := 0; next < len(units); next++ {
@@ -117,7 +117,7 @@ func (f *gapFinder) withDependents(stopped *target.Unit, waits func(u, other *ta
 	return units
 }
 
-func (f *gapFinder) mayDeliverPools(u *target.Unit) bool {
+func (f *finder) mayDeliverPools(u *target.Unit) bool {
 	return !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds))
 }
 

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"errors"
@@ -14,7 +14,7 @@ import (
 // isFatal reports whether a failure to render ends the run with an error. A change that breaks a
 // kustomization gets one, since Flux or Argo CD would fail too. A kustomization that was broken before must
 // not stop every later check, so it is only reported as not rendered.
-func (f *gapFinder) isFatal(g Gap) bool {
+func (f *finder) isFatal(g Gap) bool {
 	u := g.Unit
 	isStream := u.File == "" && u.Name == "" // plain manifests, which have no build to break
 	failsInClusterToo := g.Cause.FailsForReal()
@@ -48,7 +48,7 @@ func failedToRender(u *target.Unit) bool {
 // breaksExistingDefinition reports whether a folder does not build, and had a Flux or Argo CD object in the base.
 // The Kustomization flux-system, for example, is defined in the folder that it applies. Once that folder
 // is broken, the Kustomization is not seen, and the folder looks new.
-func (f *gapFinder) breaksExistingDefinition(u *target.Unit) bool {
+func (f *finder) breaksExistingDefinition(u *target.Unit) bool {
 	if !u.FailsToBuild() {
 		return false
 	}
@@ -56,14 +56,14 @@ func (f *gapFinder) breaksExistingDefinition(u *target.Unit) bool {
 }
 
 // errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
-func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
+func (f *finder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
 	existed := u.InBothRevisions() || f.breaksExistingDefinition(u)
 	if existed && gap.Cause.FailsForReal() && gap.Kind != render.LimitReached {
 		err.Problem += "; the change does not build" + repairHint(u, gap)
 	}
 	if _, isIgnorable := ignorableInBothRevisions(u, gap); isIgnorable && f.mayBeTemplateFolder(u) {
-		err.Problem += "; " + ignoreUndelivered(u.Name)
+		err.Problem += "; " + IgnoreUndelivered(u.Name)
 	}
 	return err
 }
@@ -82,7 +82,7 @@ func repairHint(u *target.Unit, gap render.Gap) string {
 
 // mayBeTemplateFolder reports whether a broken kustomization may be a skeleton that is never applied: the
 // repository uses Flux or Argo CD, but none of their objects refers to this folder.
-func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
+func (f *finder) mayBeTemplateFolder(u *target.Unit) bool {
 	isUnreferenced := u.Kind == string(discover.Kustomize)
 	mayBeEntryPoint := u.Name == "." || u.Content.Has(manifest.Definitions) // the root, or it has Flux or Argo CD objects
 	if !isUnreferenced || mayBeEntryPoint {
@@ -94,12 +94,12 @@ func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
 	return slices.ContainsFunc(f.change.Units.Head, (*target.Unit).IsControllerManaged)
 }
 
-func (f *gapFinder) userNamed(file string) bool {
+func (f *finder) userNamed(file string) bool {
 	return f.change.IsNamedFile != nil && f.change.IsNamedFile(file)
 }
 
 // recordError keeps only the first error.
-func (f *gapFinder) recordError(err error) {
+func (f *finder) recordError(err error) {
 	if f.buildErr == nil {
 		f.buildErr = err
 	}

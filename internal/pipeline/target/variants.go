@@ -1,18 +1,16 @@
-package evaluate
+package target
 
 import (
 	"slices"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
 // A chart that no HelmRelease or Application installs is probably installed by a script. So it is rendered
 // with its defaults, and again with each file that looks like its values. shop/ with envs/prod.yaml is such a
 // variant. If its output shows an edit of envs/prod.yaml, its pools get verdicts, and the file needs no approval.
 
-// variantShowsEdit reports whether a unit of either revision is a variant whose output shows the whole edit of
+// VariantShowsEdit reports whether a unit of either revision is a variant whose output shows the whole edit of
 // its file.
-func variantShowsEdit(u *target.Unit) bool {
+func (u *Unit) VariantShowsEdit() bool {
 	variant := u.Variant()
 	if variant == nil || !u.InBothRevisions() {
 		return false
@@ -23,8 +21,8 @@ func variantShowsEdit(u *target.Unit) bool {
 		return false
 	}
 
-	for _, version := range []*target.Unit{u, inOtherRevision} {
-		if !version.Rendered() || !target.HoldsPools(version.Unit, target.OwnsMachines) {
+	for _, version := range []*Unit{u, inOtherRevision} {
+		if !version.Rendered() || !HoldsPools(version.Unit, OwnsMachines) {
 			return false
 		}
 	}
@@ -33,20 +31,8 @@ func variantShowsEdit(u *target.Unit) bool {
 	return !slices.ContainsFunc(variant.Unevaluated, func(value string) bool { return slices.Contains(otherVariant.Unevaluated, value) })
 }
 
-func isVariantWith(u *target.Unit, valuesFile string) bool {
+// IsVariantWith reports whether the unit is a variant that was rendered with a file.
+func (u *Unit) IsVariantWith(valuesFile string) bool {
 	v := u.Variant()
 	return v != nil && v.File == valuesFile
-}
-
-// evaluatedByVariant reports whether a variant of a chart of either revision shows the edit of a values file.
-func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool {
-	for _, u := range f.change.Units.Head {
-		if !isVariantWith(u, file) || !variantShowsEdit(u) {
-			continue
-		}
-		if u.File == chartUnit.File || u.BaseVersion().File == chartUnit.File {
-			return true
-		}
-	}
-	return false
 }

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"path"
@@ -22,7 +22,7 @@ import (
 
 // movedWithUnit reports whether a gap of the base reappears unchanged in a new unit of the head.
 // If the old chart remains, a copy of the file in another chart does not count.
-func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
+func (f *finder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.change.Units.Head {
 		isInAnotherChart := oldChartRemains && u.File != old.File
@@ -34,7 +34,7 @@ func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 }
 
 // isEditedOrRemoved reports whether a file of a base unit is edited or removed, and not just moved.
-func (f *gapFinder) isEditedOrRemoved(old *target.Unit, name string) bool {
+func (f *finder) isEditedOrRemoved(old *target.Unit, name string) bool {
 	if !f.fileMayDiffer(name) {
 		return false
 	}
@@ -47,7 +47,7 @@ func (f *gapFinder) isEditedOrRemoved(old *target.Unit, name string) bool {
 }
 
 // chartRemains reports whether the head has a chart of the base in the same place.
-func (f *gapFinder) chartRemains(old *target.Unit) bool {
+func (f *finder) chartRemains(old *target.Unit) bool {
 	if old.Kind != string(discover.Chart) {
 		return false
 	}
@@ -56,7 +56,7 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 
 // belongsToChart reports whether a new file is inside the chart of old, or is a values file for it outside
 // of all charts.
-func (f *gapFinder) belongsToChart(old *target.Unit, file string) bool {
+func (f *finder) belongsToChart(old *target.Unit, file string) bool {
 	current := old
 	if old.InBothRevisions() {
 		current = old.HeadVersion()

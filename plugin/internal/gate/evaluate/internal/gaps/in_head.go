@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -14,11 +14,11 @@ import (
 //
 //   - The change edits it, as with a new chart version.
 //   - It is unchanged, but its unknown objects may be deleted.
-//   - It is unchanged, but pools may lose their Namespace or get another ConfigMap (gap_risks.go).
+//   - It is unchanged, but pools may lose their Namespace or get another ConfigMap (risks.go).
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
-func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
+func (f *finder) addHeadGap(u *target.Unit, gap render.Gap) {
 	hasRisks := f.renderedRisks(u).exist() // A Namespace can leave one of two equal folders, and no gap changes.
-	g := Gap{Gap: gap, Unit: u, Changed: hasRisks || f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
+	g := Gap{Gap: gap, Unit: u, Changed: hasRisks || f.gapChanged(u, gap), ApprovalDigest: ApprovalDigest(u, gap)}
 	if gap.LeavesOutputUsable() && !hasRisks {
 		if !g.Changed || !f.hidesMachineChange(u, gap) {
 			return // The output shows all that the change does to machines.
@@ -35,29 +35,29 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	}
 
 	if others := f.renderedRisks(u).digestsOfOtherUnits; len(others) > 0 {
-		g.approvalDigest = manifest.Hash(append(lists.SortedUnique(others), g.approvalDigest)...)
+		g.ApprovalDigest = manifest.Hash(append(lists.SortedUnique(others), g.ApprovalDigest)...)
 	}
-	g.classEdits = f.classEditsReaching(u)
-	g.approvalDigest = digestWithClassEdits(g.approvalDigest, g.classEdits)
-	if len(g.classEdits) > 0 && !g.Changed {
+	g.ClassEdits = f.classEditsReaching(u)
+	g.ApprovalDigest = digestWithClassEdits(g.ApprovalDigest, g.ClassEdits)
+	if len(g.ClassEdits) > 0 && !g.Changed {
 		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
 	}
 	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
 }
 
-func (f *gapFinder) classEditsReaching(u *target.Unit) []pipeline.ClassEdit {
-	return lists.Filter(f.classEdits, func(edit pipeline.ClassEdit) bool { return edit.Target.MayBeSame(u.Target) })
+func (f *finder) classEditsReaching(u *target.Unit) []ClassEdit {
+	return lists.Filter(f.classEdits, func(edit ClassEdit) bool { return edit.Target.MayBeSame(u.Target) })
 }
 
 // digestWithClassEdits makes another edit of a class need another approval.
-func digestWithClassEdits(digest string, edits []pipeline.ClassEdit) string {
+func digestWithClassEdits(digest string, edits []ClassEdit) string {
 	if len(edits) == 0 {
 		return digest
 	}
 	return manifest.Hash(append(classDigests(edits), digest)...)
 }
 
-func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
+func (f *finder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
 		return false
 	}
@@ -71,7 +71,7 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 }
 
 // isAppliedWrapper reports whether the unit is a ManifestWork or the like that a cluster or dump already has.
-func (f *gapFinder) isAppliedWrapper(u *target.Unit) bool {
+func (f *finder) isAppliedWrapper(u *target.Unit) bool {
 	if u.Definition == nil || !f.change.Live && !f.change.BaseIsPlain() {
 		return false
 	}

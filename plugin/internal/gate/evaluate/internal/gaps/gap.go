@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -18,24 +18,34 @@ type Gap struct {
 	Changed bool
 	// InBase is true for a part that only the base has.
 	InBase bool
-	// Disposition and Why say whether and why the part's change passes. They mean nothing for an
-	// unchanged part that no class edit affects.
-	Disposition Disposition
-	Why         string
+	// Passes is true if the part's change has no effect on machines, or is Excluded. Why gives the reason for
+	// either answer.
+	Passes bool
+	Why    string
+	// ApprovalDigest is what an approval of the gap stores.
+	ApprovalDigest string
+	// CoveringDigest, if set, is that of another approval which covers the gap.
+	CoveringDigest string
+	// ClassEdits are the edits of ClusterClasses whose Clusters the part may contain.
+	ClassEdits []ClassEdit
 
 	// passesOnlyByOutput is true if the part passes only because its templates can produce nothing
 	// machine-related.
 	passesOnlyByOutput bool
 	risks              gapRisks
-	approvalDigest     string
-	// coveringDigest, if set, is that of another approval which covers the gap.
-	coveringDigest string
-	// classEdits are the edits of ClusterClasses whose Clusters the part may contain.
-	classEdits []pipeline.ClassEdit
 }
 
+// ClassEdit is the edit of a ClusterClass or one of its templates.
+type ClassEdit struct {
+	pipeline.ClassEdit
+	// MayRoll is true unless the edited fields are known to be harmless.
+	MayRoll bool
+}
+
+func classEditMayRoll(edit ClassEdit) bool { return edit.MayRoll }
+
 // Blocks reports whether the part may roll machines, so that a gate must fail.
-func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
+func (g Gap) Blocks() bool { return !g.Passes }
 
 // Causes reports whether a finding is the gate's refusal of this gap.
-func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.approvalDigest }
+func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.ApprovalDigest }

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -48,9 +48,9 @@ func (use configUse) mayName(o render.SourceObject) bool {
 }
 
 // findConfigUses also covers the pools that an ApplicationSet may generate.
-func (f *gapFinder) findConfigUses() (uses []configUse) {
+func (f *finder) findConfigUses() (uses []configUse) {
 	for _, s := range f.change.Scopes {
-		for ref := range nodeContent(s) {
+		for ref := range s.NodeContent() {
 			uses = append(uses, configUse{Reference: ref, outcome: s.Outcome(ref)})
 		}
 	}
@@ -66,7 +66,7 @@ func (f *gapFinder) findConfigUses() (uses []configUse) {
 }
 
 // configUsesOfGeneratedPools renders the possible sources of an ApplicationSet. It is empty for any other unit.
-func (f *gapFinder) configUsesOfGeneratedPools(appSet *target.Unit) (uses []configUse) {
+func (f *finder) configUsesOfGeneratedPools(appSet *target.Unit) (uses []configUse) {
 	withMachines := lists.Filter(appSet.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
 	for _, o := range lists.FlatMap(withMachines, render.PossibleObjects) {
 		if gk := o.GroupKind(); gk != manifest.NodePool && gk != manifest.HostedCluster {
@@ -82,7 +82,7 @@ func (f *gapFinder) configUsesOfGeneratedPools(appSet *target.Unit) (uses []conf
 
 // configsEditedByOtherUnits lists the new versions of what an Application or the like delivers to the generated
 // pools of an ApplicationSet of the head, unless the verdicts of those pools show the edit.
-func (f *gapFinder) configsEditedByOtherUnits(appSet *target.Unit) (edited []target.DeliveredObject) {
+func (f *finder) configsEditedByOtherUnits(appSet *target.Unit) (edited []target.DeliveredObject) {
 	base, head := f.revisionsOfAppSet(appSet)
 	if base == nil || appSet != head || hasGeneratedApplications(appSet) {
 		return nil
@@ -112,7 +112,7 @@ func haveSameContent(a, b *render.Object) bool {
 
 // outcomeWhenRenderedAlone finds the config of a generated pool whose folder or chart the rules also see by itself,
 // perhaps in another namespace. It returns nil if they do not.
-func (f *gapFinder) outcomeWhenRenderedAlone(pool render.SourceObject, config model.Reference) *apply.Outcome {
+func (f *finder) outcomeWhenRenderedAlone(pool render.SourceObject, config model.Reference) *apply.Outcome {
 	for _, s := range f.change.Scopes {
 		for _, seen := range s.Desired.List(pool.GroupKind(), "") {
 			if seen.Name == pool.Name && seen.Origin.File == f.change.WithoutRevision(pool.Origin.File) {

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -16,7 +16,7 @@ import (
 //	{{ if .Values.create }}           If create is hidden, the object seems to stay.
 
 // addHiddenDependency adds a gap if u, a release of the base, may lose or change such an object.
-func (f *gapFinder) addHiddenDependency(u *target.Unit) {
+func (f *finder) addHiddenDependency(u *target.Unit) {
 	if !u.IsControllerManaged() || !u.Changed() || u.Chart == "" {
 		return
 	}
@@ -34,12 +34,12 @@ func (f *gapFinder) addHiddenDependency(u *target.Unit) {
 	describe := func(gap render.Gap) string {
 		return u.String() + " may change or delete an object that a pool uses: " + gap.Reason
 	}
-	f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
+	f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, ApprovalDigest: BaseApprovalDigest(u)}, describe)
 }
 
 // dependenciesOfEditedHiddenValues lists the objects of pools that an edit of a wholly encrypted values file may
 // switch off or rename. Both revisions are rendered without that file, so their objects and marks are equal.
-func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.Link {
+func (f *finder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.Link {
 	head := base.HeadVersion()
 	if head == nil || base.FromCluster || !render.HiddenInputsDiffer(base.Unit, head.Unit) {
 		return nil
@@ -61,7 +61,7 @@ func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.
 	return lists.Filter(optional, func(link kinds.Link) bool { return link.Name != "" && f.neededObjects().includes(link) })
 }
 
-func (f *gapFinder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) bool {
+func (f *finder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) bool {
 	if gk := o.GroupKind(); gk != manifest.Namespace && gk != manifest.ConfigMap || identityDigest(o) == "" {
 		return false
 	}

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"

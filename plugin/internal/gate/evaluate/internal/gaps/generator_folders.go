@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -19,11 +19,11 @@ import (
 //	sites/hub/alerts.yaml   another ConfigMap                an edit passes
 
 // changesOnlyUnusedObjects reports whether the ApplicationSet of a gap changes nothing but ConfigMaps and
-// Secrets that no pool needs, and Namespaces, which gap_risks.go judges.
+// Secrets that no pool needs, and Namespaces, which risks.go judges.
 //
 // It judges the whole set, because the first gap that fails decides the digest of the set's approval. If only
 // some gaps passed, stored approvals would stop matching.
-func (f *gapFinder) changesOnlyUnusedObjects(g Gap) bool {
+func (f *finder) changesOnlyUnusedObjects(g Gap) bool {
 	if !g.Changed || !g.Unit.InBothRevisions() {
 		return false
 	}
@@ -35,7 +35,7 @@ func (f *gapFinder) changesOnlyUnusedObjects(g Gap) bool {
 }
 
 // itemsShowWholeChange reports whether a set can affect machines only through the items of its gaps.
-func (f *gapFinder) itemsShowWholeChange(base, head *target.Unit) bool {
+func (f *finder) itemsShowWholeChange(base, head *target.Unit) bool {
 	editsUnreadFiles := head.OwnedDigest() != base.OwnedDigest()
 	switch {
 	case base.FromCluster, editsUnreadFiles:
@@ -48,7 +48,7 @@ func (f *gapFinder) itemsShowWholeChange(base, head *target.Unit) bool {
 	return !f.otherGapMayReachMachines(head, base) && !f.otherGapMayReachMachines(base, head)
 }
 
-func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
+func (f *finder) changedItemsAreUnused(base, head *target.Unit) bool {
 	before, after := gapItems(base), gapItems(head)
 	added := slices.DeleteFunc(itemsOnlyIn(after, before), func(item render.GapItem) bool { return item.IsSafeToAdd })
 	changed := append(itemsOnlyIn(before, after), added...)
@@ -68,7 +68,7 @@ func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
 }
 
 // otherGapMayReachMachines examines the changed gaps without items, such as that of an add-on's chart.
-func (f *gapFinder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool {
+func (f *finder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool {
 	return slices.ContainsFunc(set.Gaps, func(gap render.Gap) bool {
 		if len(gap.Items) > 0 || otherRevision.HasEqualGap(gap) {
 			return false
@@ -111,7 +111,7 @@ func isOrdinaryConfiguration(item render.GapItem) bool {
 
 // definesUnexaminedUnit reports whether an item is an Application or the like whose pools were not looked for.
 // A generator's folder is normally also rendered by itself, but not if it is in another repository.
-func (f *gapFinder) definesUnexaminedUnit(item render.GapItem) bool {
+func (f *finder) definesUnexaminedUnit(item render.GapItem) bool {
 	o := item.Object
 	if o == nil || !manifest.IsUnit(o.Object) {
 		return false

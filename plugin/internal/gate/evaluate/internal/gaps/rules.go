@@ -1,10 +1,9 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -12,11 +11,23 @@ import (
 // This file decides whether a gap, something that could not be rendered, passes the gate. Suppose that a
 // change edits the values of a HelmRelease whose chart fails without a cluster:
 //
-//	The chart's templates have only a Service     NoEffect: it passes
-//	They have a MachineDeployment                 Unaccounted: it needs an approval
-//	They have the ConfigMap of a NodePool         Unaccounted
+//	The chart's templates have only a Service     It passes
+//	They have a MachineDeployment                 It needs an approval
+//	They have the ConfigMap of a NodePool         It needs an approval
 //
 // factsOf collects the evidence, and disposition draws the conclusion.
+
+// disposition says whether a gap passes.
+type disposition int
+
+const (
+	// unaccounted gaps need an approval.
+	unaccounted disposition = iota
+	// noEffect gaps cannot reach an existing machine.
+	noEffect
+	// excluded gaps are named by --ignore or --unrelated.
+	excluded
+)
 
 // gapContent says what a gap may contain.
 type gapContent int
@@ -55,28 +66,28 @@ type gapChange struct {
 	content        gapContent
 }
 
-func (c gapChange) disposition() (Disposition, string) {
+func (c gapChange) disposition() (disposition, string) {
 	switch {
 	case c.excluded && !c.hidesVisiblePools:
-		return Excluded, "it matches --ignore or --unrelated"
+		return excluded, "it matches --ignore or --unrelated"
 	case !c.changed && !c.classChanges:
-		return NoEffect, "it is unchanged"
+		return noEffect, "it is unchanged"
 	case c.firstApply:
-		return NoEffect, "nothing exists yet"
+		return noEffect, "nothing exists yet"
 	case c.newCluster:
-		return NoEffect, "it is a new cluster, which only creates machines"
+		return noEffect, "it is a new cluster, which only creates machines"
 	case c.whyObjectsStay != "" && !c.classChanges:
-		return NoEffect, c.whyObjectsStay
+		return noEffect, c.whyObjectsStay
 	case c.content == undeliveredContent:
-		return NoEffect, c.reason
+		return noEffect, c.reason
 	case c.content == noMachineOutput:
-		return NoEffect, "it can produce nothing machine-related"
+		return noEffect, "it can produce nothing machine-related"
 	case c.content == noMachineFiles:
-		return NoEffect, "none of its files is machine-related"
+		return noEffect, "none of its files is machine-related"
 	case c.content == unusedEdits:
-		return NoEffect, "no pool uses the objects that change in its folders"
+		return noEffect, "no pool uses the objects that change in its folders"
 	}
-	return Unaccounted, c.reason
+	return unaccounted, c.reason
 }
 
 // passesOnlyByOutput reports whether the gap passes only because its templates can produce nothing
@@ -87,18 +98,18 @@ func (c gapChange) passesOnlyByOutput() bool {
 	}
 	c.content = anyContent
 	otherwise, _ := c.disposition()
-	return otherwise == Unaccounted
+	return otherwise == unaccounted
 }
 
 // factsOf collects the facts that decide the disposition of a gap.
-func (f *gapFinder) factsOf(g Gap) gapChange {
+func (f *finder) factsOf(g Gap) gapChange {
 	u := g.Unit
 	restIsRendered := g.LeavesOutputUsable()
 	return gapChange{
 		reason:            g.Reason,
 		excluded:          g.Excluded,
 		changed:           g.Changed,
-		classChanges:      slices.ContainsFunc(g.classEdits, classEditMayRoll),
+		classChanges:      slices.ContainsFunc(g.ClassEdits, classEditMayRoll),
 		firstApply:        !f.change.HasBase(),
 		hidesVisiblePools: restIsRendered && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
@@ -107,7 +118,7 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 	}
 }
 
-func (f *gapFinder) contentOf(g Gap) gapContent {
+func (f *finder) contentOf(g Gap) gapContent {
 	u := g.Unit
 	addsOrRemovesUnappliedFiles := u.NotApplied && !u.InBothRevisions()
 	mayDeleteAllObjects := !u.DeletionRisk.IsZero()
@@ -131,7 +142,7 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 
 // isUnusedIfReached reports whether a switched-off template has only objects that no machine needs. A pool
 // does not roll for the Secret that it boots with, but cannot create machines without it.
-func (f *gapFinder) isUnusedIfReached(g Gap) bool {
+func (f *finder) isUnusedIfReached(g Gap) bool {
 	if g.IfReached.Extent != render.OnlyListed || f.mayContainDependency(g.Unit, g.IfReached.Listed) {
 		return false
 	}
@@ -148,7 +159,7 @@ func (f *gapFinder) isUnusedIfReached(g Gap) bool {
 
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
 // from the base proves that only if the base is complete, or has other clusters of its kind.
-func (f *gapFinder) isNewCluster(u *target.Unit) bool {
+func (f *finder) isNewCluster(u *target.Unit) bool {
 	isClusterOfProduct := u.IsControllerManaged() && kinds.RoleOf(u.Definition.GroupKind()) == kinds.Product
 	if !isClusterOfProduct {
 		return false
@@ -165,14 +176,4 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 		baseWouldHaveIt = baseWouldHaveIt || old.Kind == u.Kind
 	}
 	return baseWouldHaveIt
-}
-
-func classEditMayRoll(edit pipeline.ClassEdit) bool {
-	c := compareObjects(edit.Old, edit.Object, edit.WhyMayChange)
-	if c == nil { // It is unchanged.
-		return false
-	}
-	c.role = kinds.RoleOf(edit.Object.GroupKind())
-	mayChangeUnseen := c.hiddenChange != "" // as with another encrypted value
-	return mayChangeUnseen || !c.isHarmless()
 }

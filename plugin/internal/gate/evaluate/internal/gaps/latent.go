@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"cmp"
@@ -24,7 +24,7 @@ import (
 // This file decides which of those gaps may hide a change of existing machines. The others are not reported.
 
 // hidesMachineChange reports whether a new or edited gap of the head may hide a change of existing machines.
-func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
+func (f *finder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.NotApplied:
 		// A manifest that its kustomization leaves out may be applied by hand. Only two git revisions show
@@ -41,7 +41,7 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 }
 
 // newUnitHidesMachineChange handles a unit that the base lacks, which usually only creates machines.
-func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bool {
+func (f *finder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.Kind == manifest.GitRepo.Kind:
 		return false // a new GitRepo of Rancher Fleet only adds bundles, and against a cluster nothing shows that it changes
@@ -59,7 +59,7 @@ func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bo
 
 // editsUnpairedCopy recognizes an edited chart or template that only looks new. With `-f after --base
 // before`, before/shop and after/shop have different paths, so they are not paired once one is edited.
-func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
+func (f *finder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 	if f.change.ComparesRevisions() || u.IsControllerManaged() {
 		return false
 	}
@@ -71,13 +71,13 @@ func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.
-func (f *gapFinder) fileMayDiffer(name string) bool {
+func (f *finder) fileMayDiffer(name string) bool {
 	_, changed := f.change.Files[name]
 	return changed || !f.change.ComparesRevisions()
 }
 
 // fileMayBeEdited is like fileMayDiffer, but false for a new file.
-func (f *gapFinder) fileMayBeEdited(name string) bool {
+func (f *finder) fileMayBeEdited(name string) bool {
 	if file, changed := f.change.Files[name]; changed {
 		return file.InBase()
 	}
@@ -86,12 +86,12 @@ func (f *gapFinder) fileMayBeEdited(name string) bool {
 
 // valuesAreEvaluated reports whether another unit, or a trial render of the chart with the file, shows
 // its effect.
-func (f *gapFinder) valuesAreEvaluated(units []*target.Unit, u *target.Unit, file string) bool {
+func (f *finder) valuesAreEvaluated(units []*target.Unit, u *target.Unit, file string) bool {
 	return readByAnotherUnit(units, u, file) || f.evaluatedByVariant(u, file)
 }
 
 // templateIsAccountedFor reports whether a template is rendered elsewhere, or fails the gate already.
-func (f *gapFinder) templateIsAccountedFor(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
+func (f *finder) templateIsAccountedFor(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
 	return renderedByAnother(units, u, gap) || f.alreadyFailsGate(gap.File)
 }
 
@@ -121,6 +121,19 @@ func renderedByAnother(units []*target.Unit, u *target.Unit, gap render.Gap) boo
 	return false
 }
 
-func (f *gapFinder) alreadyFailsGate(file string) bool {
+func (f *finder) alreadyFailsGate(file string) bool {
 	return slices.ContainsFunc(f.found, func(g Gap) bool { return g.File == file && g.Blocks() })
+}
+
+// evaluatedByVariant reports whether a variant of a chart of either revision shows the edit of a values file.
+func (f *finder) evaluatedByVariant(chartUnit *target.Unit, file string) bool {
+	for _, u := range f.change.Units.Head {
+		if !u.IsVariantWith(file) || !u.VariantShowsEdit() {
+			continue
+		}
+		if u.File == chartUnit.File || u.BaseVersion().File == chartUnit.File {
+			return true
+		}
+	}
+	return false
 }

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -32,7 +32,7 @@ type valueSource struct {
 }
 
 // findValueSources lists the ConfigMaps and Secrets that are read by a unit which has or may have machines.
-func (f *gapFinder) findValueSources() []valueSource {
+func (f *finder) findValueSources() []valueSource {
 	units := f.change.Units.HeadAndBase()
 	creators := valueCreators(units)
 	certain, possible := f.unitsWithMachines(units)
@@ -95,7 +95,7 @@ func valueCreators(units []*target.Unit) map[kinds.Link][]*target.Unit {
 // unitsWithMachines finds the units whose output affects machines, and those that may hide pools in a
 // part that was not rendered. Each set also has the units that its members depend on, such as the
 // Kustomization that applies the values of a HelmRelease.
-func (f *gapFinder) unitsWithMachines(units []*target.Unit) (certain, possible dependencyClosure) {
+func (f *finder) unitsWithMachines(units []*target.Unit) (certain, possible dependencyClosure) {
 	certain = dependencyClosure{}
 	possible = dependencyClosure{}
 	for _, u := range units {
@@ -111,7 +111,7 @@ func (f *gapFinder) unitsWithMachines(units []*target.Unit) (certain, possible d
 	return certain, possible
 }
 
-func (f *gapFinder) affectsMachines(o *model.Object) bool {
+func (f *finder) affectsMachines(o *model.Object) bool {
 	if kinds.ShapesMachines(o, f.machineKinds) {
 		return true
 	}

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -13,15 +13,15 @@ import (
 )
 
 // AddOnsToTrace lists the untraced add-ons that something may depend on, in either revision. Their objects have
-// unmarked stand-ins for hidden values, so the caller must render them again before it calls Run. Whatever then
+// unmarked stand-ins for hidden values, so the caller must render them again before the evaluation. Whatever then
 // fails the gate has the same findings and digests as if no add-on had been left untraced.
-func AddOnsToTrace(change *pipeline.Change, machineKinds []kinds.Link) []*render.Unit {
+func AddOnsToTrace(change *pipeline.Change, classEdits []ClassEdit, machineKinds []kinds.Link) []*render.Unit {
 	addOns := lists.Filter(change.Units.HeadAndBase(), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn) })
 	if len(addOns) == 0 {
 		return nil
 	}
 
-	gaps, _ := findGaps(change, machineKinds) // Run reports the error.
+	gaps, _ := Find(change, classEdits, machineKinds) // The evaluation reports the error.
 	blocking := lists.Filter(gaps, Gap.Blocks)
 	// One approval covers all the units that an edit of a ClusterClass blocks, and its digest names each of them.
 	needsEveryGap := slices.ContainsFunc(blocking, func(g Gap) bool { return !g.Changed })
@@ -56,7 +56,7 @@ type objectReaders struct {
 
 func findReaders(change *pipeline.Change, machineKinds []kinds.Link) objectReaders {
 	r := objectReaders{machineKinds: machineKinds, inMachineSpecs: map[string]bool{}}
-	objects := storedObjects(change)
+	objects := change.StoredObjects()
 	for _, u := range change.Units.HeadAndBase() {
 		for _, o := range u.Objects {
 			objects = append(objects, o.Object)
@@ -84,12 +84,4 @@ func (r objectReaders) mayRead(o *render.Object) bool {
 	ref := manifest.SecretOf(o.Object) // An ExternalSecret is read through the Secret that it makes.
 	isInput := func(input kinds.Link) bool { return input.Names(ref) }
 	return r.inMachineSpecs[ref.Name] || kinds.AnyHasKind(r.machineKinds, o.GroupKind()) || slices.ContainsFunc(r.unitInputs, isInput)
-}
-
-// storedObjects returns the objects of a base that is a cluster or a dump.
-func storedObjects(change *pipeline.Change) []*model.Object {
-	if !change.BaseIsPlain() {
-		return nil
-	}
-	return slices.Clone(change.Scopes[0].Base.All()) // Such a base is a single management cluster.
 }

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -14,7 +14,7 @@ import (
 
 // addBaseGaps records what could not be rendered in the old revision of u, and is gone or different in the
 // new one. If a HelmRelease with a remote chart is removed, for example, its unknown objects may be pruned.
-func (f *gapFinder) addBaseGaps(u *target.Unit) {
+func (f *finder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
 		if f.remainsInHead(u, gap) {
 			continue
@@ -39,15 +39,15 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		if gap.StopsBuild() && f.cloneLacksLastBuild(u) {
 			gap.Advice = render.Advice{Remedy: model.Advise(render.CloneHistory)}
 		}
-		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
-		g.coveringDigest = f.digestWithoutDownloads(g)
+		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, ApprovalDigest: BaseApprovalDigest(u)}
+		g.CoveringDigest = f.digestWithoutDownloads(g)
 		f.add(g, describe)
 	}
 }
 
 // remainsInHead reports whether the head still has a gap of the base. If it has fewer equal gaps, those in the
 // files that keep theirs remain.
-func (f *gapFinder) remainsInHead(base *target.Unit, gap render.Gap) bool {
+func (f *finder) remainsInHead(base *target.Unit, gap render.Gap) bool {
 	head := base.HeadVersion()
 	if head == nil {
 		return false
@@ -71,7 +71,7 @@ func isClosedByChange(base *target.Unit, gap render.Gap) bool {
 }
 
 // removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
-func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
+func (f *finder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	if gap.Kind != render.TemplateNotReached && u.Kind != string(discover.Template) {
 		return false
 	}

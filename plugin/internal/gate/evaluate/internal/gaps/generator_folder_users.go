@@ -1,7 +1,6 @@
-package evaluate
+package gaps
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -26,7 +25,7 @@ type objectUsers struct {
 	generatorInputs []kinds.Link
 }
 
-func (f *gapFinder) findObjectUsers() objectUsers {
+func (f *finder) findObjectUsers() objectUsers {
 	var users objectUsers
 	shapesMachines := target.ShapesMachines(f.machineKinds)
 	for _, u := range f.change.Units.HeadAndBase() {
@@ -62,18 +61,7 @@ func (users objectUsers) mayNeed(o *render.Object) bool {
 // the ConfigMaps of its generators.
 func generatorInputs(set *target.Unit) []kinds.Link {
 	lookedUp := lists.Map(set.LookedUpObjects, func(ref model.Reference) kinds.Link { return kinds.Link{Kind: ref.Kind, Name: ref.Name} })
-	return append(lookedUp, generatorConfigMaps(set.Definition.Find("spec"))...)
-}
-
-// generatorConfigMaps searches the spec of an ApplicationSet.
-func generatorConfigMaps(spec model.Value) (links []kinds.Link) {
-	for _, generator := range slices.Concat(argocd.Generators(spec, "plugin"), argocd.Generators(spec, "clusterDecisionResource")) {
-		ref := generator.Find("configMapRef")
-		if name := cmp.Or(ref.Find("name").Text(), ref.Text()); name != "" {
-			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name})
-		}
-	}
-	return links
+	return append(lookedUp, argocd.GeneratorConfigMaps(set.Definition.Find("spec"))...)
 }
 
 // hasValue reports whether an object has a name as a value outside its metadata, or in an embedded document.

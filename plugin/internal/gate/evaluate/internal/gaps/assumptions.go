@@ -1,14 +1,14 @@
-package evaluate
+package gaps
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// describeAssumptions returns a note for each changed gap (a part that could not be rendered) that
+// DescribeAssumptions returns a note for each changed gap (a part that could not be rendered) that
 // passes only on an assumption. --require-complete refuses one about unreadable inputs, and accepts one
 // about a tool that is not run.
-func describeAssumptions(gaps []Gap) model.Result {
+func DescribeAssumptions(gaps []Gap) model.Result {
 	var notes []model.NotEvaluated
 	seen := map[string]bool{}
 	for _, g := range gaps {

@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"cmp"
@@ -18,7 +18,7 @@ import (
 //
 // The contents are read from the text of templates. So each is a Link: a pattern of group, kind and name, in
 // which an empty field matches anything. Its method Names reports whether it matches an object.
-func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
+func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
@@ -31,7 +31,7 @@ func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) 
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.
-func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
+func (f *finder) isKindOfMachines(link kinds.Link) bool {
 	if link.Kind != "" && slices.ContainsFunc(f.hostKinds(), link.HasKind) {
 		return true
 	}
@@ -44,12 +44,12 @@ func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
 }
 
 // findPoolDependencies lists the ConfigMaps and Secrets that configure nodes.
-func (f *gapFinder) findPoolDependencies() []model.Reference {
-	return lists.Distinct(lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []model.Reference { return slices.Collect(maps.Keys(nodeContent(s))) }))
+func (f *finder) findPoolDependencies() []model.Reference {
+	return lists.Distinct(lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []model.Reference { return slices.Collect(maps.Keys(s.NodeContent())) }))
 }
 
 // findHostKinds lists kinds such as BareMetalHost, if a pool uses their provider.
-func (f *gapFinder) findHostKinds() []model.GroupKind {
+func (f *finder) findHostKinds() []model.GroupKind {
 	objects := lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
 	return kinds.NewIndirectInputs(objects).HostKinds()
 }

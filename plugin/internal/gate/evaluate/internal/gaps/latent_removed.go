@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -10,7 +10,7 @@ import (
 // baseHidesMachineChange reports whether machines may change because u, a chart or release of the base, loses a
 // part that was not evaluated (a gap), such as a template that its known values skip. Removing such a part, or
 // moving and editing it, can do as much as an edit in place.
-func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
+func (f *finder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case f.mayContainDependency(u, gap.Listed), f.renderedRisks(u).exist():
 		return true
@@ -25,7 +25,7 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 
 // losesUnevaluatedFile reports whether a chart or folder of the base, which a script may apply, loses a
 // template or values file whose effect nothing shows.
-func (f *gapFinder) losesUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
+func (f *finder) losesUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
 	if u.NotApplied || f.movedWithUnit(u, gap) {
 		return false
 	}

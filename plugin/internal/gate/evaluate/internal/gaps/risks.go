@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -31,7 +32,7 @@ import (
 //	renders it only in the base, as above                    needs an approval, even with --unrelated
 //	is edited, and a generator's parameter may select it     is assumed to delete it, which --unrelated excuses
 //
-// An edit of a NodePool's ConfigMap that rendering shows is treated like the second row; see gap_configs.go.
+// An edit of a NodePool's ConfigMap that rendering shows is treated like the second row; see configs.go.
 
 // gapRisks names the objects of pools that a change may delete or edit. A * is an unknown part of a name.
 type gapRisks struct {
@@ -61,7 +62,7 @@ func (r gapRisks) describe() (text string) {
 }
 
 // risksOf lists the risks of a gap, from which its verdict, its message and its advice all follow.
-func (f *gapFinder) risksOf(g Gap) gapRisks {
+func (f *finder) risksOf(g Gap) gapRisks {
 	risks := f.renderedRisks(g.Unit)
 	if g.Changed && g.Extent == render.OnlyListed && !g.Excluded {
 		risks.namespaces = slices.Concat(risks.namespaces, f.poolNamespacesAssumedDeleted(g.Unit, g.Listed))
@@ -74,7 +75,7 @@ func (f *gapFinder) risksOf(g Gap) gapRisks {
 func EndangersMorePools(first, second []Gap) bool {
 	return slices.ContainsFunc(second, func(g Gap) bool {
 		endangersPools := g.risks.blocksDespiteUnrelated || !g.Unit.DeletionRisk.IsZero() && g.Unit.ShowsPools()
-		isSame := func(known Gap) bool { return known.Blocks() && known.approvalDigest == g.approvalDigest }
+		isSame := func(known Gap) bool { return known.Blocks() && known.ApprovalDigest == g.ApprovalDigest }
 		return g.Blocks() && endangersPools && !slices.ContainsFunc(first, isSame)
 	})
 }
@@ -101,12 +102,12 @@ func adviceForRisks(g Gap) render.Advice {
 
 // poolNamespacesAssumedDeleted lists the Namespaces with pools that a changed unit may contain, unless rendering
 // shows exactly which ones it deletes. A name from hidden values is left to add_on_names.go.
-func (f *gapFinder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.Link) (names []string) {
+func (f *finder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.Link) (names []string) {
 	// Beside a computed name, the list has every word of the values.
 	hasGuesses := slices.Contains(possible, kinds.Link{Kind: manifest.Namespace.Kind, Name: render.ComputedName})
 	for _, name := range namespacesAmong(possible) {
-		names = append(names, f.poolNamespaces().matching(name)...)
-		if name != anyName && !hasGuesses && f.poolNamespaces().mayInclude(render.NamespacePattern{Name: name, IsAssumed: true}) && f.onlyParameterSelects(u, name) {
+		names = append(names, f.poolNamespaces().Matching(name)...)
+		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(render.NamespacePattern{Name: name, IsAssumed: true}) && f.onlyParameterSelects(u, name) {
 			names = append(names, name)
 		}
 	}
@@ -118,20 +119,20 @@ func (f *gapFinder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kind
 
 func namespacesAmong(links []kinds.Link) []string {
 	return lists.FilterMap(links, func(link kinds.Link) (string, bool) {
-		isNamespace := link.HasKind(manifest.Namespace) || link.HasKind(manifest.Project) && link.Name != anyName
+		isNamespace := link.HasKind(manifest.Namespace) || link.HasKind(manifest.Project) && link.Name != kinds.AnyName
 		return link.Name, isNamespace && link.Name != render.ComputedName
 	})
 }
 
 // onlyParameterSelects reports whether an ApplicationSet of the base does not render a Namespace that it may have.
-func (f *gapFinder) onlyParameterSelects(u *target.Unit, namespace string) bool {
+func (f *finder) onlyParameterSelects(u *target.Unit, namespace string) bool {
 	isIt := func(o render.SourceObject) bool { return manifest.IsNamespace(o.GroupKind()) && o.Name == namespace }
 	base, _ := f.revisionsOfAppSet(u)
 	return u == base && !slices.ContainsFunc(lists.FlatMap(u.Gaps, render.PossibleObjects), isIt)
 }
 
 // revisionsOfAppSet returns nil twice unless u is an ApplicationSet, and the base is rendered too.
-func (f *gapFinder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) {
+func (f *finder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) {
 	switch {
 	case u.Kind != manifest.ApplicationSet.Kind, !f.change.HasBase(), f.change.BaseIsPlain():
 		return nil, nil
@@ -142,7 +143,7 @@ func (f *gapFinder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) 
 }
 
 // compareAppSet returns an empty result, which is not exact, unless u is an ApplicationSet that changes.
-func (f *gapFinder) compareAppSet(u *target.Unit) apply.AppSetChange {
+func (f *finder) compareAppSet(u *target.Unit) apply.AppSetChange {
 	base, head := f.revisionsOfAppSet(u)
 	isUnchanged := !u.Changed() && slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
 	if isUnchanged || base == nil && head == nil {
@@ -152,14 +153,14 @@ func (f *gapFinder) compareAppSet(u *target.Unit) apply.AppSetChange {
 }
 
 // renderedRisks is empty unless u is an ApplicationSet, of either revision.
-func (f *gapFinder) renderedRisks(u *target.Unit) gapRisks {
+func (f *finder) renderedRisks(u *target.Unit) gapRisks {
 	return f.appSetRisks.Get(u, func() gapRisks { return f.findRenderedRisks(u) })
 }
 
-func (f *gapFinder) findRenderedRisks(u *target.Unit) (risks gapRisks) {
+func (f *finder) findRenderedRisks(u *target.Unit) (risks gapRisks) {
 	change := f.compareAppSet(u)
 	for _, namespace := range lists.Distinct(change.DeletedNamespaces) {
-		if f.poolNamespaces().mayInclude(namespace) || f.supportingNamespaces().mayInclude(namespace) {
+		if f.poolNamespaces().MayInclude(namespace) || f.supportingNamespaces().MayInclude(namespace) {
 			risks.namespaces = append(risks.namespaces, namespace.Name)
 			risks.blocksDespiteUnrelated = true
 		}
@@ -187,7 +188,7 @@ func hasGeneratedApplications(u *target.Unit) bool {
 
 // findSupportingNamespaces lists where templates, hosts and the releases of pools are. For a Namespace that a
 // rendered unit loses, package apply follows the deletion of those objects.
-func (f *gapFinder) findSupportingNamespaces() poolNamespaceList {
+func (f *finder) findSupportingNamespaces() pipeline.PoolNamespaces {
 	users := f.findObjectUsers()
 	return lists.Distinct(lists.FilterMap(slices.Concat(users.machines, users.definitions), func(o *model.Object) (render.NamespacePattern, bool) {
 		return render.NamespacePattern{Name: o.Namespace}, o.Namespace != "" && manifest.CanDeleteNamespace(o.Namespace)

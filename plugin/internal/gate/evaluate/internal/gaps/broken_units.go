@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"path"
@@ -19,7 +19,7 @@ import (
 
 // isBrokenWithoutMachines reports whether a kustomization or folder does not build, but all its files
 // are available in both revisions, and contain nothing machine-related and no changed HelmRelease or the like.
-func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
+func (f *finder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.change.ComparesRevisions() {
 		return false
 	}
@@ -38,13 +38,13 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 
 // failsInClusterToo reports whether Flux or Argo CD are known to fail as well. Otherwise the gap may be an
 // input that only they have, such as a remote base, which can contain anything.
-func (f *gapFinder) failsInClusterToo(u *target.Unit, gap render.Gap) bool {
+func (f *finder) failsInClusterToo(u *target.Unit, gap render.Gap) bool {
 	hasInvalidInput := gap.Cause.FailsForReal()
 	return hasInvalidInput || f.isOldDanglingReference(u, gap)
 }
 
 // provablyHasNoMachines judges one revision of a unit by its source files, since it may have no output.
-func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
+func (f *finder) provablyHasNoMachines(u *target.Unit) bool {
 	buildWasNotTried := u.Pending
 	if buildWasNotTried || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
@@ -89,17 +89,17 @@ func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
 //	the change  repairs the build, and so may prune or replace those objects.
 //
 // The last commit that built would show what they are, but a shallow clone may end before it.
-func (f *gapFinder) missingFileMayHaveBeenApplied(u *target.Unit) bool {
+func (f *finder) missingFileMayHaveBeenApplied(u *target.Unit) bool {
 	return f.cloneLacksLastBuild(u) && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
 }
 
-func (f *gapFinder) cloneLacksLastBuild(u *target.Unit) bool {
+func (f *finder) cloneLacksLastBuild(u *target.Unit) bool {
 	return slices.ContainsFunc(f.change.Repairs, func(r pipeline.Repair) bool { return r.Search == pipeline.CloneEnds && r.Unit.SameAs(u.Unit) })
 }
 
 // isOldDanglingReference reports whether a gap is a reference to a file that was already missing before the
 // change. It is false for a file that the change itself names by mistake.
-func (f *gapFinder) isOldDanglingReference(u *target.Unit, gap render.Gap) bool {
+func (f *finder) isOldDanglingReference(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case !u.LacksFile(gap):
 		return false

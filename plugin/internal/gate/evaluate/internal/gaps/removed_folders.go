@@ -1,4 +1,4 @@
-package evaluate
+package gaps
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
 // delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
-func (f *gapFinder) losesAddOnFolder(g Gap) bool {
+func (f *finder) losesAddOnFolder(g Gap) bool {
 	if g.Kind != render.FolderRemoved || !g.Unit.InBothRevisions() {
 		return false
 	}
@@ -17,7 +17,7 @@ func (f *gapFinder) losesAddOnFolder(g Gap) bool {
 }
 
 // mayHaveDeliveredMachines looks at a unit of the base, and at all units that it defines.
-func (f *gapFinder) mayHaveDeliveredMachines(old *target.Unit) bool {
+func (f *finder) mayHaveDeliveredMachines(old *target.Unit) bool {
 	if old.Pending || target.MayHidePools(old.Unit) {
 		return true // its output is not fully known
 	}

@@ -1,0 +1,56 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// PoolNamespaces has the deletable Namespaces with pools, in either revision and any management cluster.
+type PoolNamespaces []render.NamespacePattern
+
+// PoolNamespaces lists the Namespaces whose deletion would delete pools.
+func (c *Change) PoolNamespaces(machineKinds []kinds.Link) PoolNamespaces {
+	var found []render.NamespacePattern
+	objects := append(c.StoredObjects(), lists.FlatMap(c.Scopes, func(s *Scope) []*model.Object { return s.Desired.All() })...)
+	for _, u := range target.DeliveredUnits(c.Units.HeadAndBase()) {
+		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
+		for _, o := range u.Objects {
+			objects = append(objects, o.Object)
+			if !kinds.HasMachines(o.GroupKind(), machineKinds) || target.IsClusterctlTemplate(u, o) {
+				continue
+			}
+			if pattern, isUnknown := render.UnknownNamespace(u.Unit, o); isUnknown {
+				found = append(found, render.NamespacePattern{Name: pattern})
+			}
+		}
+	}
+	for _, o := range objects {
+		if kinds.HasMachines(o.GroupKind(), machineKinds) {
+			found = append(found, render.NamespacePattern{Name: o.Namespace})
+		}
+	}
+	return lists.Filter(lists.Distinct(found), func(n render.NamespacePattern) bool { return manifest.CanDeleteNamespace(n.Name) })
+}
+
+// Matching lists the Namespaces of a name in which pools were seen. It is for a Namespace that is only assumed to be
+// deleted, so a fixed name does not match an unknown one: that would block every add-on with a Namespace.
+func (l PoolNamespaces) Matching(name string) []string {
+	return lists.FilterMap(l, func(n render.NamespacePattern) (string, bool) {
+		return cmp.Or(name, n.Name), !n.IsAssumed && (name == kinds.AnyName || !n.IsUnknown() && render.GlobsOverlap(n.Name, name))
+	})
+}
+
+// MayInclude reports whether a deleted Namespace may be one of the list.
+func (l PoolNamespaces) MayInclude(namespace render.NamespacePattern) bool {
+	return manifest.CanDeleteNamespace(namespace.Name) && slices.ContainsFunc(l, func(n render.NamespacePattern) bool { return n.IsDeletedWith(namespace) })
+}
+
+// Has reports whether Matching finds any Namespace.
+func (l PoolNamespaces) Has(name string) bool { return len(l.Matching(name)) > 0 }
