@@ -74,7 +74,7 @@ type job struct {
 func newJob(t *testing.T, files fstest.MapFS) *job {
 	t.Helper()
 	realtest.Program(t, "curl")
-	worktree.Track(t, "gitops/ci", "docs/ci.md", ".pre-commit-hooks.yaml", "testdata/cases/check-pools/empty-input")
+	worktree.Track(t, "gitops/ci", "docs/ci-systems.md", ".pre-commit-hooks.yaml", "testdata/cases/check-pools/empty-input")
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)
 	j := &job{t: t, root: root, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}

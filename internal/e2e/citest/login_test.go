@@ -57,10 +57,10 @@ func editPrivateAddOns(t *testing.T, sources ...string) (j *job, host string) {
 	return j, host
 }
 
-// loginOfManual returns the YAML block of docs/ci.md that has the given first line, indented.
+// loginOfManual returns the YAML block of docs/ci-systems.md that has the given first line, indented.
 func (j *job) loginOfManual(firstLine, indent string) string {
 	j.t.Helper()
-	_, rest, found := strings.Cut(j.must(`cat "$ROOT/docs/ci.md"`), "```yaml\n"+firstLine)
+	_, rest, found := strings.Cut(j.must(`cat "$ROOT/docs/ci-systems.md"`), "```yaml\n"+firstLine)
 	require.True(j.t, found, firstLine)
 	block, _, _ := strings.Cut(firstLine+rest, "\n```")
 	return indent + strings.ReplaceAll(block, "\n", "\n"+indent) + "\n"
