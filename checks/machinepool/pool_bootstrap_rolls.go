@@ -34,8 +34,9 @@ func poolBootstrapRolls() Rule {
 	}
 }
 
-// warnOfUnverifiedBootstrapRoll warns only if the module itself turns the roll on, as with upgrade_mode = "Rolling".
-// An unverified effect without such a condition merely says that we do not know what the cloud does.
+// warnOfUnverifiedBootstrapRoll warns that new bootstrap data may roll a pool through an unverified effect. It warns
+// only if the module itself turns the roll on, as with upgrade_mode = "Rolling". An unverified effect without such a
+// condition merely says that we do not know what the cloud does.
 func warnOfUnverifiedBootstrapRoll(in *Input, pool *flow.Node, out *model.Sink) {
 	if len(in.certainRolls(pool, contract.BootstrapData)) > 0 {
 		return

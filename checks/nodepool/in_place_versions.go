@@ -15,8 +15,15 @@ import (
 // Machine. The last node of an upgrade does not get it, so an old value proves nothing once that is complete.
 const annotationRelease = annotationPrefix + "release-version"
 
-// inPlaceVersions says which version each machine runs, and whether it is done. No Machine shows a change of
-// the configuration alone.
+// inPlaceVersions says which version each machine runs, and whether it is done. It has four sources of evidence:
+//
+//	source                  used                           shows
+//	the MachineSet          once the update is finished    that every machine runs its version
+//	annotationRelease       in an upgrade, or its revert   the release to which a machine was updated
+//	the kubelet's version   if that annotation is absent   which machines are ahead of the others
+//	the upgrader's count    in an upgrade                  how many machines are done, but not which
+//
+// No Machine shows a change of the configuration alone.
 func (p *Pool) inPlaceVersions() map[*model.Object]health.InPlaceMachine {
 	states := map[*model.Object]health.InPlaceMachine{}
 	if p.Workload == nil {
@@ -69,8 +76,9 @@ func (p *Pool) inPlaceVersions() map[*model.Object]health.InPlaceMachine {
 	})
 }
 
-// versionsByAnnotation takes a Machine without a current annotationRelease to run the last completed release,
-// unless something speaks against that. A node gets the annotation only when the upgrader is done with it.
+// versionsByAnnotation returns the state of each machine according to its annotationRelease, which it gets only when
+// the upgrader is done with it. A Machine without a current one is taken to run the last completed release, unless
+// something speaks against that.
 func (p *Pool) versionsByAnnotation() map[*model.Object]health.InPlaceMachine {
 	target, completed := p.Workload.Version, p.Versions.Completed.Value
 	oldKubelet := p.kubeletBeforeUpdate()
@@ -93,8 +101,8 @@ func (p *Pool) versionsByAnnotation() map[*model.Object]health.InPlaceMachine {
 	return states
 }
 
-// versionsAfterRevert knows only the Machines that the abandoned upgrade has annotated. Any other may have been
-// in the middle of its update, which then goes on without a record.
+// versionsAfterRevert returns the states of the Machines that an abandoned upgrade has annotated. Any other may have
+// been in the middle of its update, which then goes on without a record.
 func (p *Pool) versionsAfterRevert() map[*model.Object]health.InPlaceMachine {
 	states := map[*model.Object]health.InPlaceMachine{}
 	for _, m := range p.Machines {
@@ -175,7 +183,8 @@ func (p *Pool) firstUpdateSinceCompletion() time.Time {
 	return first
 }
 
-// versionsByKubelet is for older releases. It tells the machines apart only if the upgrade changes the kubelet.
+// versionsByKubelet returns the state of each machine according to its kubelet, for releases that do not set
+// annotationRelease. It tells the machines apart only if the upgrade changes the kubelet.
 func (p *Pool) versionsByKubelet() map[*model.Object]health.InPlaceMachine {
 	kubelets := lists.Distinct(lists.Map(p.Machines, (*Machine).kubelet))
 	isDowngrade := isOlder(p.Workload.Version, p.Versions.Completed.Value)
@@ -198,7 +207,7 @@ func (p *Pool) versionsByKubelet() map[*model.Object]health.InPlaceMachine {
 	return states
 }
 
-// isOlder is false if either version is unknown.
+// isOlder reports whether version a is older than b. It is false if either is unknown.
 func isOlder(a, b string) bool {
 	x, y := version.ParseOrZero(a), version.ParseOrZero(b)
 	return !x.IsZero() && version.Older(x, y, version.IgnoreBuild)

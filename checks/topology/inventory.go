@@ -36,7 +36,8 @@ type clusterAndKind struct {
 	kind model.GroupKind
 }
 
-// newInventory takes the newest release of Cluster API that may judge the change, or zero.
+// newInventory indexes the objects of base, which may be nil. release is the newest release of Cluster API that may
+// judge the change, or zero.
 func newInventory(base *model.Snapshot, live bool, release install.Release) *inventory {
 	inv := &inventory{
 		base: base, live: live, workers: map[poolKey]*Worker{}, workersByCluster: map[clusterKey][]poolKey{},

@@ -60,8 +60,8 @@ type endlessWait struct{ reason, advice string }
 
 func (w *endlessWait) Error() string { return w.reason }
 
-// findEndlessWait is for a new version that an annotation lets past the webhook. The topology controller makes
-// the same checks, and does not read the annotation. The result is nil if the upgrade can start.
+// findEndlessWait returns why an upgrade that an annotation lets past the webhook would never start, or nil. The
+// topology controller makes the same checks as the webhook, and does not read the annotation.
 func (c *Change) findEndlessWait() *endlessWait {
 	if !c.changesVersion() || !c.bypassesVersionChecks() {
 		return nil

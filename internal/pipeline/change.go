@@ -39,7 +39,8 @@ type Change struct {
 	Mode
 	// Scopes have the objects of one management cluster each. There is at least one.
 	Scopes []*Scope
-	// Unaffected are the selected objects of the management clusters that have no scope because of ChangedOnly.
+	// Unaffected are the selected objects of the management clusters that have no scope because nothing in them is
+	// reported, whether through ChangedOnly or for any other reason.
 	// Their pools may still read an object that was not parsed or rendered.
 	Unaffected []*model.Object
 	// Units are the Kustomizations, HelmReleases, Applications and plain folders of head and base.

@@ -35,7 +35,7 @@ func (e CandidateEdit) RemovedObject(from *Unit) (*model.Object, bool) {
 	return e.before.Object.Object, from.node == e.before.provider
 }
 
-// File has the edited or removed definition.
+// File returns the file that has the edited or removed definition.
 func (e CandidateEdit) File() string {
 	if e.IsRemoval() {
 		return e.base.Graph.positionFile(e.before.Origin.File)
@@ -43,7 +43,7 @@ func (e CandidateEdit) File() string {
 	return e.head.Graph.positionFile(e.after.Origin.File)
 }
 
-// Digest covers the edit, without the values of a Secret.
+// Digest returns a digest of the edit. It does not cover the values of a Secret.
 func (e CandidateEdit) Digest() string {
 	parts := []string{e.Name.Kind, e.Name.Name}
 	for _, p := range []providedObject{e.before, e.after} {

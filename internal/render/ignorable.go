@@ -74,7 +74,7 @@ func (u *Unit) leadsToPoolsFrom(dir string) bool {
 // plainPath matches a path that needs no escaping in a glob.
 var plainPath = regexp.MustCompile(`^[\w.][\w./@+-]*$`)
 
-// Advice puts the glob before the other remedies of a gap.
+// Advice returns the advice to ignore the folder, followed by the gap's other remedies.
 func (f IgnorableFolder) Advice(gap Gap) Advice {
 	otherwise := strings.Replace(gap.Advice.Text(), orIgnoreIt, "", 1)
 	return FinalAdvice(model.Advise("if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) + " or the setting ignorePaths; otherwise " + otherwise))
@@ -147,7 +147,8 @@ func mayDefineUnit(document string) bool {
 	return len(objects) == 0 || slices.ContainsFunc(objects, func(metadata []string) bool { return !hasPlaceholderName(metadata[1]) })
 }
 
-// hasPlaceholderName takes what follows "metadata:". A label that is called name is indented more, and does not count.
+// hasPlaceholderName reports whether the text after "metadata:" has a name such as {{ cookiecutter.name }}. A label
+// that is called name is indented more, and does not count.
 func hasPlaceholderName(metadata string) bool {
 	firstLine, block, _ := strings.Cut(metadata, "\n")
 	if name, isFlowMapping := strings.CutPrefix(strings.TrimSpace(firstLine), "{"); isFlowMapping {

@@ -29,7 +29,8 @@ func (r *Recipe) recordDisputes(disputes []model.Dispute) {
 	}
 }
 
-// RecordValuesAsHelmReads is for a values file of which the caller has recorded the parsed content.
+// RecordValuesAsHelmReads makes a unit depend on the values of a file that Helm reads otherwise than the parser. The
+// caller must record the file's parsed content.
 func RecordValuesAsHelmReads(r *Recipe, t *revision.Tree, name string) {
 	disputes := DisputesInValuesFile(r.Graph, t, name)
 	r.recordDisputes(disputes)
@@ -43,7 +44,8 @@ func DisputesInValuesFile(g *Graph, t *revision.Tree, name string) []model.Dispu
 
 type disputesInTextKey string
 
-// recordValuesTextAsHelmReads is for values that are embedded as text. Approvals cover that text as it is written.
+// recordValuesTextAsHelmReads makes a unit depend on the values in an embedded text that Helm reads otherwise than the
+// parser. Approvals cover that text as it is written.
 func (r *Recipe) recordValuesTextAsHelmReads(text string) {
 	mayHaveDisputes := strings.Contains(text, "<<") || text != "" && !strings.HasSuffix(text, "\n")
 	if !mayHaveDisputes {

@@ -94,7 +94,8 @@ func (out *Output) finish(namespace, digest string) {
 	}
 }
 
-// blankVariablesOf tells a Cluster named ${EAST} from one named ${WEST}, if both variables are blank.
+// blankVariablesOf returns the names of the blank variables in an object's name. They tell a Cluster named ${EAST}
+// from one named ${WEST}.
 func blankVariablesOf(o *Object) (texts string) {
 	for _, p := range o.Placeholders {
 		if p.Field == "metadata.name" && leavesNameBlank(p) {

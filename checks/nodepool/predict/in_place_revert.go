@@ -42,8 +42,8 @@ func (p *pool) inPlaceRevertWarning(effects []effect) (warning effect, mayRevert
 // editsConfiguration reports whether an edit other than of the release may change the payload.
 func editsConfiguration(e effect) bool { return mayRollThroughPayload(e) && e.kind != releaseEdit }
 
-// mayRequestCompletedPayload is false if the release or the configuration is known to differ from that of the last
-// completed update.
+// mayRequestCompletedPayload reports whether the change may return the pool to the payload of its last completed
+// update. It is false if the release or the configuration is known to differ from that update's.
 func (p *pool) mayRequestCompletedPayload(effects []effect) bool {
 	base := p.explainedBase()
 	completed := base.Versions.Completed

@@ -41,7 +41,8 @@ func (r *Report) refineInPlaceUpdate(refined *Report) {
 	}
 }
 
-// hiddenDrainNote names the pool, because a table lists the notes of all pools together.
+// hiddenDrainNote returns text.HiddenDrainNote for one pool. It names the pool, because a table lists the notes of all
+// pools together.
 func hiddenDrainNote(r *Report) string {
 	return "in NodePool " + r.Pool.Name + ", " + text.HiddenDrainNote
 }

@@ -89,7 +89,7 @@ func (c Change) IsMilestone() bool {
 	return c.Before == nil || c.Now == nil || c.Before.Health != c.Now.Health || c.HasNewCause() || c.HasNewTarget()
 }
 
-// isLess is false if either count is unknown.
+// isLess reports whether count a is less than b. It is false if either is unknown.
 func isLess(a, b *int) bool { return a != nil && b != nil && *a < *b }
 
 // SameCause compares two causes without their messages, which can differ in every poll, for example by

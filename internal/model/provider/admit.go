@@ -69,7 +69,8 @@ func (k *Kind) AdmitGenerated(old, changed Object) Admission {
 	return k.admit(request{withoutName(old), withoutName(changed), fromTopology})
 }
 
-// withoutName keeps conditions from relying on the name of a generated object, which is only a stand-in.
+// withoutName returns the object without metadata.name. Conditions must not rely on the name of a generated object,
+// which is only a stand-in.
 func withoutName(o Object) Object {
 	metadata, hasMetadata := o["metadata"].(Object)
 	if !hasMetadata {

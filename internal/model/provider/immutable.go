@@ -64,7 +64,8 @@ const (
 	immutableWhileSet
 )
 
-// mutabilityOf also returns the listed field that decides, which is p or one of its parents.
+// mutabilityOf returns the mutability of the field at p, and the listed field that decides it, which is p or one of
+// its parents.
 func (i Immutable) mutabilityOf(p path) (mutability, path) {
 	classes := map[mutability][]string{mutable: i.Except, alwaysImmutable: i.Always, immutableOnceSet: i.OnceSet, immutableWhileSet: i.WhileSet}
 	for length := len(p); length > 0; length-- {

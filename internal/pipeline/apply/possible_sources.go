@@ -58,7 +58,8 @@ func (c appSetComparison) deletedNamespaces() (deleted []render.NamespacePattern
 	return deleted
 }
 
-// editedConfigs has both versions of an edited object.
+// editedConfigs lists the ConfigMaps and Secrets that the set's clusters lose or gain. The list has both versions of
+// an edited object.
 func (c appSetComparison) editedConfigs() []render.SourceObject {
 	changed := append(lists.FlatMap(c.oldSources, c.objectsLostBy), lists.FlatMap(c.newSources, c.objectsGainedBy)...)
 	return slices.DeleteFunc(changed, isNamespace)
@@ -201,7 +202,8 @@ func objectsMissingFrom(others []render.PossibleSource, source render.PossibleSo
 	return lists.Filter(source.Render().Objects, func(o render.SourceObject) bool { return !present[identity(o)] })
 }
 
-// appSetMayPrune assumes pruning if the real Applications can have another sync policy than the template.
+// appSetMayPrune reports whether a generated Application may prune an object that leaves its source. It assumes so if
+// the real Applications can have another sync policy than the template.
 func appSetMayPrune(appSet *target.Unit, source render.PossibleSource, o render.SourceObject) bool {
 	spec := appSet.Definition.Find("spec")
 	mayDifferFromTemplate := spec.Find("templatePatch").Exists() || spec.Find("ignoreApplicationDifferences").Exists() || spec.Find("syncPolicy", "applicationsSync").Exists()
@@ -212,7 +214,8 @@ func appSetMayPrune(appSet *target.Unit, source render.PossibleSource, o render.
 	return mayDifferFromTemplate || pruneByApplication(app, stored).action.mayDelete()
 }
 
-// asApplication lets the functions for an Application decide about one that an ApplicationSet may generate.
+// asApplication returns a copy of the set's unit whose definition is the Application of a possible source, so that the
+// functions for an Application can decide about it.
 func asApplication(appSet *target.Unit, source render.PossibleSource) *target.Unit {
 	unit, rendered := *appSet, *appSet.Unit
 	rendered.Definition = source.Application

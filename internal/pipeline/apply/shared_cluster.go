@@ -23,7 +23,8 @@ type targetContents struct {
 	pools    map[target.Key][]model.Reference
 }
 
-// lazyTargetContents saves the work for the many changes that delete no Namespace.
+// lazyTargetContents returns a function that indexes the objects and pools of the base by target on its first call.
+// That saves the work for the many changes that delete no Namespace.
 func lazyTargetContents(outcomes []*Outcome) func() targetContents {
 	return sync.OnceValue(func() targetContents {
 		contents := targetContents{outcomes: map[objectInTarget]*Outcome{}, pools: map[target.Key][]model.Reference{}}

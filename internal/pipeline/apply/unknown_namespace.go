@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// mayDeleteWithUnknownNamespace handles an object whose namespace comes from a variable that git lacks. A pool in
-// capi-${SITE} may be deleted with the Namespace capi-east, but not with the Namespace status.
+// mayDeleteWithUnknownNamespace marks a machine-related object as possibly deleted if its namespace has a variable
+// that git lacks, and may be a deleted Namespace. A pool in capi-${SITE} may be deleted with the Namespace capi-east,
+// but not with the Namespace status.
 func (d deletions) mayDeleteWithUnknownNamespace(o *Outcome) {
 	if len(d.namespaces) == 0 {
 		return

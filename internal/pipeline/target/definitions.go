@@ -109,7 +109,8 @@ func (p *definitionPairer) unpaired() []definitionPair {
 	)
 }
 
-// pairWithNothing handles a name that only one side has.
+// pairWithNothing gives each unpaired definition a pair whose other side is empty. It is used for a name that only one
+// side has.
 func (p *definitionPairer) pairWithNothing() {
 	for _, pair := range p.unpaired() {
 		p.add(pair.base, pair.head)
@@ -173,8 +174,9 @@ func (p *definitionPairer) successorsOf(base DeliveredObject, after []DeliveredO
 	})
 }
 
-// pairWithSuccessors takes an added definition with equal content for the removed one, moved. Otherwise the user may get
-// any of the successors, so each whose content it could not get before is judged.
+// pairWithSuccessors pairs a removed definition with those that may replace it. An added one with equal content counts
+// as the same definition, moved. Otherwise the user may get any of the successors, so each whose content it could not
+// get before is judged.
 func (p *definitionPairer) pairWithSuccessors(base DeliveredObject, successors, before []DeliveredObject) {
 	isMoved := func(head DeliveredObject) bool {
 		return p.haveEqualContent(base, head) && slices.Contains(p.added, head)
@@ -204,8 +206,8 @@ func (p *definitionPairer) mayReach(head DeliveredObject, after []DeliveredObjec
 	return true
 }
 
-// pairsForEditedReferences handles the pools that begin or cease to name the object. No definition has to change for
-// that, but the answer depends on which one they get.
+// pairsForEditedReferences returns entries for the other definitions that pools may get or lose when they begin or
+// cease to name the object. No definition has to change for that, but the answer depends on which one they get.
 func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Entry {
 	e := p.entry
 	differs := func(definitions []DeliveredObject) bool {

@@ -176,8 +176,8 @@ func (e *Entry) setAsideAbandonedFile() {
 	}
 }
 
-// dropSavedCopies ignores a new plain file that only saves what a controller applied, as archive/pool.yaml does
-// beside an edited pool. Applying it by hand would leave the object as it is.
+// dropSavedCopies removes from the head the definition in a new plain file that only saves what a controller applied,
+// as archive/pool.yaml does beside an edited pool. Applying it by hand would leave the object as it is.
 func (e *Entry) dropSavedCopies() {
 	if len(e.RenderedInHead) < 2 || !describesMachines(e) || !slices.ContainsFunc(e.RenderedInHead, hasController) {
 		return

@@ -122,7 +122,8 @@ func (d deliveries) cover(u *Unit) bool {
 	return true
 }
 
-// originalOf prefers the delivery from the folder that the listing includes, since other clusters may get equal objects.
+// originalOf returns the delivery that an object of a listing repeats. If several are equal, it must come from a
+// folder that the listing includes, since other clusters may get equal objects.
 func (d deliveries) originalOf(o DeliveredObject) (DeliveredObject, bool) {
 	equal := d.equalTo(o)
 	if len(equal) > 1 {
@@ -135,7 +136,8 @@ func (d deliveries) originalOf(o DeliveredObject) (DeliveredObject, bool) {
 	return equal[0], true
 }
 
-// equalTo omits what the Flux and Argo CD objects of o's own kustomization deliver.
+// equalTo lists the delivered objects that equal o. It omits what the Flux and Argo CD objects of o's own
+// kustomization deliver.
 func (d deliveries) equalTo(o DeliveredObject) []DeliveredObject {
 	return lists.Filter(d[o.Reference()], func(other DeliveredObject) bool {
 		return other.Unit.topUnit() != o.Unit.topUnit() && manifest.Equal(other.Object.Object, o.Object.Object)
@@ -181,7 +183,7 @@ func UnitsRepeatedByListings(units []*Unit) []*Unit {
 	return lists.Filter(units, func(u *Unit) bool { return canDeliverOriginals(u) && files.includeFolderOf(u) })
 }
 
-// WithoutListings omits the listings, and the units below them.
+// WithoutListings returns the units that are neither a listing nor below one.
 func WithoutListings(units []*Unit) []*Unit {
 	return lists.Filter(units, func(u *Unit) bool { return !u.isWithinListing() })
 }

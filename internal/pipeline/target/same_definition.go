@@ -31,8 +31,8 @@ func IsSameDefinition(base, head *Unit) bool {
 // isNested reports whether another Flux or Argo CD object delivers or generates the unit's definition.
 func (u *Unit) isNested() bool { return u.topmostDefinition() != u }
 
-// findSuccessors handles the definitions of the base that somebody applies by hand. Only an unpaired one needs
-// its successors, so they are computed on demand.
+// findSuccessors links each definition of the base that somebody applies by hand to the units that it may have become.
+// Only an unpaired one needs its successors, so they are computed on demand.
 func (c *Comparison) findSuccessors() {
 	namesIn := func(units []*Unit) folderNames { return namesByFolder(allIdentifyingObjects(DeliveredUnits(units))) }
 	revisions := sync.OnceValue(func() []folderNames { return []folderNames{namesIn(c.Base), namesIn(c.Head)} })

@@ -61,8 +61,8 @@ func planApplicationSet(r *render.Recipe) {
 	})
 }
 
-// withFinalNewlineOf handles a set whose file ends inside a value of its template, without a newline. The
-// generated Application inherits the dispute about that value.
+// withFinalNewlineOf passes the set's dispute about a final newline on to a generated Application. Such a dispute
+// arises if the set's file ends inside a value of its template, without a newline.
 func withFinalNewlineOf(set, app *model.Object) *model.Object {
 	for _, d := range model.Disputes(set) {
 		if !d.IsFinalNewline() || len(d.Keys) < 3 || d.Keys[1] != "template" {

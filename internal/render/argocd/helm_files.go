@@ -145,7 +145,8 @@ type sharedFileKey struct {
 	name string
 }
 
-// readShared reads a file only once if it is the file of a cluster, since every ApplicationSet may name those.
+// readShared returns the content of a file. The file of a cluster is read only once, since every ApplicationSet may
+// name it.
 func (r *sourceBuild) readShared(t *revision.Tree, name string, isOfCluster bool) ([]byte, error) {
 	read := func() ([]byte, error) { return t.ReadFile(name) }
 	if isOfCluster {

@@ -66,7 +66,7 @@ func (p possibleSource) examine() sourceBounds {
 	return result
 }
 
-// helmChart is nil if the possible source is not a chart.
+// helmChart returns the chart of the possible source, or nil if it is not a chart.
 func (p possibleSource) helmChart() *chart.Chart { return p.build.lastChart }
 
 // oneRenderCanRuleOutMachines reports whether our render of a chart stands for the real release, which has
@@ -94,7 +94,8 @@ func (p possibleSource) boundsOfChartText() render.Bounds {
 	return chart.NarrowNamespaces(bounds, loaded, build.helmOptions, build.valuesFiles)
 }
 
-// mayMatterToPools tests the kind first, which spares it the search of each large Secret for a manifest.
+// mayMatterToPools reports whether a pool may use the object, or the object may make machines. It tests the kind
+// first, which spares it the search of each large Secret for a manifest.
 func mayMatterToPools(o *render.Object) bool { return mayBeUsedByPool(o) || objectMayMakeMachines(o) }
 
 // objectMayMakeMachines is true for machine-related objects, their CRDs, and Flux and Argo CD objects.

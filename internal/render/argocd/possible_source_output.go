@@ -80,6 +80,13 @@ func (set *applicationSet) planAgain(p possibleSource, app *render.Object, clust
 }
 
 // forComparison gives the source the keys by which its counterpart in another revision is found.
+// For the source with sites/east.yaml in the example above:
+//
+//	key          stands for                                changes, for example, with
+//	DefaultKey   the Applications and their clusters       a generator's selector, or the template's name
+//	Key          DefaultKey and the name sites/east.yaml   a rename of that file to sites/north.yaml
+//	Selection    whatever else may choose the clusters     a generator's values
+//	Digest       Key, Selection and every input            an edit of sites/east.yaml, or of the chart
 func (p possibleSource) forComparison() render.PossibleSource {
 	app, template := p.build.Definition(), p.setSpec.Find("template")
 	// Parameters often have the version of a chart, whose upgrade deletes no Application.
@@ -180,7 +187,7 @@ func (p possibleSource) destinationNamespace() string {
 	return p.build.Definition().Find("spec", "destination", "namespace").Text()
 }
 
-// ownNamespace is "" for an object that takes the namespace of its Application.
+// ownNamespace returns the namespace in an object's manifest, or "" if it takes that of its Application.
 func ownNamespace(o *render.Object) string { return o.Find("metadata", "namespace").Text() }
 
 // mayDifferByCluster reports whether an Application can have sync options or a source that the template does not show.

@@ -20,7 +20,7 @@ func EnableEscapes(terminal *os.File) bool {
 // InBackground is false, because Windows has no job control.
 func InBackground(*os.File) bool { return false }
 
-// BeforeSignals does nothing, for the same reason.
+// BeforeSignals does nothing, because Windows has no job control.
 func BeforeSignals(func(deliver func())) {}
 
 // DisableEcho returns nil, because a console echoes only while a program reads from it.

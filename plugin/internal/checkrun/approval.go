@@ -103,7 +103,8 @@ func (req *Request) approveCommands(a Approvals, evaluation *evaluate.Result) []
 	return []string{a.approveCommand(lastCommit...), a.approveCommand(digests...)}
 }
 
-// approveCommand takes arguments that package shell has quoted, because one of them may be a shell.Variable.
+// approveCommand returns the approve command to suggest. The caller must quote the arguments with package shell,
+// because one of them may be a shell.Variable.
 func (a Approvals) approveCommand(args ...string) string {
 	if a.DeliveredFrom != "" {
 		args = append(args, shell.Command("--dir %s", a.DeliveredFrom))

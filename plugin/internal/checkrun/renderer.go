@@ -104,8 +104,8 @@ func localSources(pairs []string) (given, resolved map[string]string, err error)
 	return given, resolved, nil
 }
 
-// invalidSourceError names only the host, because the rest of the URL may hold a token. A word without a dot
-// may be one too.
+// invalidSourceError returns the error for an invalid --source. It names only the host, because the rest of the URL
+// may hold a token. A word without a dot may be one too.
 func invalidSourceError(url string) error {
 	const advice = "use URL=PATH, with a path that exists"
 	if host := fetch.Host(url); strings.ContainsAny(host, ".:") && strings.ContainsAny(url, "/:") {

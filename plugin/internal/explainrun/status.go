@@ -86,7 +86,8 @@ func clusterPoolRollout(p *pools.Pool) pool.Rollout {
 	return out
 }
 
-// outdatedMachines returns nil if the counts are unknown, or describe an earlier spec.
+// outdatedMachines counts the machines that are not up to date. It returns nil if the counts are unknown, or describe
+// an earlier spec.
 func outdatedMachines(r *health.Report) *int {
 	c := r.Assessment.Counts
 	if c.Total == nil || c.UpToDate == nil || health.EditPending(r) {

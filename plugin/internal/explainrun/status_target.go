@@ -78,7 +78,8 @@ func revertsReleaseInPlace(p *nodepool.Pool) bool {
 	return p.Versions.Completed.Is(requested.Value) && p.Workload.Version != requested.Value
 }
 
-// changesConfiguration is false if only the machine template changes, whose causes include an edit of the NodePool.
+// changesConfiguration reports whether a NodePool's conditions allow that it rolls out a new configuration. It is
+// false if only the machine template changes, whose causes include an edit of the NodePool.
 func changesConfiguration(p *nodepool.Pool) bool {
 	template, _ := p.Conditions.Get(nodepool.UpdatingTemplate)
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)

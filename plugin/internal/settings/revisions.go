@@ -165,7 +165,8 @@ func describeInvalidFile(name string, usable *config.Loaded, skippedKeys []strin
 	return report.Clean(fmt.Sprintf("%s is not valid in the base revision, so %s. The first problem is in %v", name, consequence, err))
 }
 
-// usesStrictestValue is false for a limit whose value could still be read from broken YAML.
+// usesStrictestValue reports whether the limit with this key has its strictest value. A limit in broken YAML may have
+// another, if its value could still be read.
 func usesStrictestValue(s *config.Loaded, key string) bool {
 	return map[string]bool{
 		"noRollout":       Enabled(s.NoRollout),

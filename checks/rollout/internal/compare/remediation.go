@@ -49,7 +49,8 @@ func isHealthy(c engine.Condition) bool {
 
 const annotationReason = "the annotation " + RemediateAnnotation + " is copied to every Machine"
 
-// annotationAdvice does not name a Cluster's spec.topology.rolloutAfter, on which no controller acts.
+// annotationAdvice advises removing an annotation from a template, and names the field that replaces all machines
+// once. It does not name a Cluster's spec.topology.rolloutAfter, on which no controller acts.
 func annotationAdvice(annotation model.Value) string {
 	field := "rollout.after (rolloutAfter in v1beta1)"
 	isWithin := func(section string) bool { return strings.HasPrefix(annotation.Path(), section) }

@@ -92,7 +92,7 @@ type keyDefinition struct {
 
 func (d keyDefinition) equals(other keyDefinition) bool { return d.text == other.text }
 
-// definitionsOfKey leaves out a definition that repeats the one before it.
+// definitionsOfKey lists how the sources define a key. It leaves out a definition that repeats the one before it.
 func definitionsOfKey(sources []*model.Object, key string) []keyDefinition {
 	definitions := lists.FilterMap(sources, func(o *model.Object) (keyDefinition, bool) {
 		if kinds.MakesSecret(o.GroupKind()) {
@@ -104,7 +104,7 @@ func definitionsOfKey(sources []*model.Object, key string) []keyDefinition {
 	return slices.CompactFunc(definitions, keyDefinition.equals)
 }
 
-// cause points at the key, and never has its value.
+// cause returns the edit as a Cause that points at the key. The key's value is masked.
 func (e userDataEdit) cause() Cause {
 	at := e.source.Get("spec")
 	for _, section := range [][]string{{"data"}, {"stringData"}, {"spec", "encryptedData"}} {

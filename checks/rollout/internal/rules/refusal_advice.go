@@ -54,8 +54,9 @@ func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 	return fallbackAdvice(old, r, value)
 }
 
-// fallbackAdvice claims neither that a valid value exists, nor that the refused object has the faulty edit. If a
-// ClusterClass drops a variable, for example, the webhook refuses a Cluster that nobody has edited.
+// fallbackAdvice returns general advice for a refused field. It claims neither that a valid value exists, nor that the
+// refused object has the faulty edit. If a ClusterClass drops a variable, for example, the webhook refuses a Cluster
+// that nobody has edited.
 func fallbackAdvice(old *model.Object, r compare.Refusal, value model.Value) string {
 	correct, object := "correct "+r.Field, r.Object.Kind+" "+r.Object.Name
 	if old == nil {

@@ -69,9 +69,9 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 	return evidence
 }
 
-// exhaustedBudgets is for a dump that lacks some objects that a full analysis of the drain needs, such as the
-// Namespaces. A budget's own status still shows that it refuses to evict a healthy pod. No Machine reports that
-// during an update in place.
+// exhaustedBudgets returns an obstacle for each budget whose own status shows that it refuses to evict a healthy pod
+// of the node. No Machine reports that during an update in place. Unlike a full analysis of the drain, this works on a
+// dump that lacks objects such as the Namespaces.
 func exhaustedBudgets(node *workloadcluster.Node) []drain.Obstacle {
 	var obstacles []drain.Obstacle
 	for _, p := range node.Pods {

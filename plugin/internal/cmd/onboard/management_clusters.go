@@ -17,8 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// unitsOfManagementClusters omits what only repeats pools: a kustomization that lists the folders which Flux or
-// Argo CD applies, and packaged copies of a chart. The other units get their targets anew.
+// unitsOfManagementClusters returns the units that make up the management clusters, with their targets assigned anew.
+// It omits what only repeats pools: a kustomization that lists the folders which Flux or Argo CD applies, and packaged
+// copies of a chart.
 func unitsOfManagementClusters(all []*target.Unit) []*target.Unit {
 	kept := lists.Filter(target.WithoutListings(all), func(u *target.Unit) bool {
 		archive := archiveAbove(u)
@@ -54,7 +55,8 @@ func isCopyOfChart(archive *target.Unit, all []*target.Unit) bool {
 	})
 }
 
-// isNewerArchive goes by file names if the versions are equal or invalid.
+// isNewerArchive reports whether the packaged chart a has a higher version than b. It goes by file names if the
+// versions are equal or invalid.
 func isNewerArchive(a, b *target.Unit) bool {
 	versionOfA, errOfA := version.NewVersion(a.ChartVersion)
 	versionOfB, errOfB := version.NewVersion(b.ChartVersion)

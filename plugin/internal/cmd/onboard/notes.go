@@ -46,7 +46,8 @@ func (s Survey) hasOnlyValuesFiles() bool {
 	return len(s.releases) == 0 && s.isEmpty() && len(s.unreadValues) > 0
 }
 
-// refusedHostsNote is "" unless the trial of the gate on past commits was refused a download.
+// refusedHostsNote says how to allow the downloads that were refused in the trial of the gate on past commits. It
+// returns "" if there were none.
 func (r *replayer) refusedHostsNote() string {
 	hosts := r.history.RefusedHosts()
 	if len(hosts) == 0 {
@@ -55,7 +56,8 @@ func (r *replayer) refusedHostsNote() string {
 	return r.mask("Downloads were refused. If you trust these hosts, add " + shell.Command("--fetch-allow %s", strings.Join(hosts, ",")) + ".")
 }
 
-// newHostsNote is "" unless a past commit began to download from a host, which CI would have refused.
+// newHostsNote names the hosts from which past commits began to download, which CI would have refused. It returns ""
+// if there are none.
 func (r *Report) newHostsNote() string {
 	commits := lists.Filter(r.Commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
 	if len(commits) == 0 {
@@ -66,7 +68,8 @@ func (r *Report) newHostsNote() string {
 		plural.Count(len(commits), "commit") + " began to download from a new host (" + lists.JoinAtMost(hosts, maxUnits) + ")."
 }
 
-// falseBlocksNote comes before any advice to require the job.
+// falseBlocksNote says how many commits may have been blocked by a false alarm. It comes before any advice to require
+// the job.
 func (r *Report) falseBlocksNote() string {
 	note := fmt.Sprintf("For %d of %s, the block may be a false alarm. A required job would stop each such change until you approve it.",
 		r.falseBlocks(), plural.Count(len(r.Commits), "commit"))

@@ -61,7 +61,8 @@ fetch: true
 	return b.String()
 }
 
-// writeIgnoreProposals must directly follow the list ignorePaths, so that an uncommented entry extends it.
+// writeIgnoreProposals writes the proposed entries of ignorePaths as comments. They must directly follow that list, so
+// that an uncommented entry extends it.
 func (s Setup) writeIgnoreProposals(b *strings.Builder) {
 	if len(s.IgnoreProposals) == 0 {
 		return

@@ -259,7 +259,7 @@ func (p *printer) printNextStep(sameRemedy []Commit) {
 	p.line(label + remedy)
 }
 
-// remedyOf returns "" for a commit that the steps at the end are about.
+// remedyOf returns the next step for a commit, or "" if the steps at the end of the report may unblock it.
 func (p *printer) remedyOf(c Commit) string {
 	if c.isUnblockedBy(p.steps) {
 		return ""

@@ -34,7 +34,8 @@ func (p *printer) printSteps(omitted int) {
 	p.printOmitted("  ", omitted)
 }
 
-// printFlags omits the proposals that have blocked no commit, if others have.
+// printFlags prints the proposed flags, and counts those that it omits. Unless the output is wide, it omits the
+// proposals that have blocked no commit, if others have.
 func (p *printer) printFlags(flags []proposedFlag) {
 	const indent = "      "
 	useful := flags

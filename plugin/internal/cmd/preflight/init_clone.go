@@ -71,7 +71,8 @@ func (o *preflightInitOptions) renderedClone(ctx context.Context) []*render.Unit
 	return o.cloneUnits
 }
 
-// mayNeedDownloads is false if the repository has Flux objects, and all of them render from its own files.
+// mayNeedDownloads reports whether rendering the repository may need a remote chart or source. It is false if the
+// repository has Flux objects, and all of them render from its own files.
 func mayNeedDownloads(units []*render.Unit) bool {
 	hasDefinitions := slices.ContainsFunc(units, func(u *render.Unit) bool { return u.Definition != nil })
 	return !hasDefinitions || slices.ContainsFunc(units, func(u *render.Unit) bool {

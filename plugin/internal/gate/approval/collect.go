@@ -79,8 +79,8 @@ func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 	}
 }
 
-// editedProviderAnnotations covers the annotations that a provider reads like fields of the spec, such as the one
-// that selects the Windows image of an AzureMachinePool.
+// editedProviderAnnotations returns a supplement for each edited annotation that a provider reads like a field of the
+// spec, such as the one that selects the Windows image of an AzureMachinePool.
 func (s *manifestCollector) editedProviderAnnotations(o *model.Object) []Supplement {
 	description, isDescribed := provider.Lookup(o.Group(), o.Kind)
 	old := getObject(s.base, o.Reference())

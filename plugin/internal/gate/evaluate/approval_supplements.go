@@ -27,8 +27,8 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), ofAnySubject)
 }
 
-// editedMergedValues covers the values that a late merge key gives an object or an Application. The main digest
-// has those that kustomize reads instead; see model.Dispute.
+// editedMergedValues returns a supplement if the change edits the values that a late merge key gives an object or an
+// Application. The main digest has those that kustomize reads instead; see model.Dispute.
 func (d *unitDigests) editedMergedValues(key string) []approval.Supplement {
 	if !d.change.ComparesRevisions() {
 		return nil

@@ -61,7 +61,8 @@ func newPoolSet(u *target.Unit, selection func() *selectionIndex) poolSet {
 	return set
 }
 
-// title includes the file, since several management clusters may have a set of this name.
+// title names the set in a message. It includes the file, since several management clusters may have a set of this
+// name.
 func (s poolSet) title() string {
 	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
 }
@@ -111,7 +112,8 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 // harmlessInManagedCluster only says how often the cluster's agent reports to the hub.
 var harmlessInManagedCluster = patterns("spec.leaseDurationSeconds")
 
-// unregistersCluster is false for an edit of only the credentials in a cluster Secret.
+// unregistersCluster reports whether an edit of a cluster Secret may take its cluster from Argo CD. New credentials do
+// not.
 func unregistersCluster(c *objectChange) bool {
 	editsIdentity := slices.ContainsFunc(c.fields, func(f field) bool { return f.within(clusterIdentityFields) })
 	return editsIdentity || !render.IsClusterSecret(c.new) || argocd.MayNameAnotherCluster(c.old, c.new)

@@ -70,8 +70,9 @@ func (s poolSet) mayUsePlacement(namespace, name string) bool {
 
 var decisionSuffix = regexp.MustCompile(`-decision-\d+$`)
 
-// placementOf returns kinds.AnyName unless a generator names one Placement. The decisions of the Placement sites have
-// that name in a label, and are themselves named sites-decision-1 and so on.
+// placementOf returns the name of the Placement whose decisions a generator reads, or kinds.AnyName if it does not
+// name one. The decisions of the Placement sites have that name in a label, and are themselves named sites-decision-1
+// and so on.
 func placementOf(generator model.Value) string {
 	name := decisionSuffix.ReplaceAllString(generator.Find("name").Text(), "")
 	return cmp.Or(name, generator.Find("labelSelector", "matchLabels", kinds.PlacementLabel).Text())
@@ -84,7 +85,8 @@ func mayBeSameName(a, b string) bool {
 	return a == b || isUnknown(a) || isUnknown(b)
 }
 
-// mayBeSameNamespace does not trust the default, which a manifest for `kubectl apply -n argocd` has here.
+// mayBeSameNamespace reports whether two namespaces may be the same. The namespace default matches any, because a
+// manifest for `kubectl apply -n argocd` has it here.
 func mayBeSameNamespace(a, b string) bool {
 	return mayBeSameName(a, b) || a == metav1.NamespaceDefault || b == metav1.NamespaceDefault
 }
@@ -108,7 +110,8 @@ func (s poolSet) mayDeselectBy(key string, edit field) bool {
 // readsAllLabels matches a template such as {{ toYaml .metadata.labels }}.
 var readsAllLabels = regexp.MustCompile(`metadata\.labels\s*[|})-]`)
 
-// hasExpressionOnLabel searches matchExpressions, and templates or CEL such as `index .metadata.labels "region"`.
+// hasExpressionOnLabel reports whether an expression in an object's spec may read a label. It searches
+// matchExpressions, and templates or CEL such as `index .metadata.labels "region"`.
 func hasExpressionOnLabel(o *model.Object, key string) (found bool) {
 	manifest.VisitScalars(o.Find("spec"), func(v model.Value) {
 		text := v.Text()

@@ -33,10 +33,11 @@ func takenNameChange(o *apply.Outcome, sets []poolSet) *objectChange {
 	return nil
 }
 
-// isWritten is false for an Application that a set generates.
+// isWritten reports whether an object comes from a manifest or chart, unlike an Application that a set generates.
 func isWritten(o target.DeliveredObject) bool { return o.Unit.Kind != manifest.ApplicationSet.Kind }
 
-// mayGenerateWithPools is false for an Application that the change takes out of the set, whose pools get verdicts.
+// mayGenerateWithPools reports whether a set may generate an Application of this name that delivers pools. It is false
+// for one that the change takes out of the set, whose pools get verdicts.
 func mayGenerateWithPools(set *target.Unit, name string) bool {
 	isGenerated := func(app *target.Unit) bool {
 		isStillGenerated := slices.ContainsFunc(set.HeadVersion().Objects, func(o *render.Object) bool { return o.Name == name })

@@ -19,8 +19,9 @@ func joinDefinitions(entries []Change) []Change {
 	return lists.Map(lists.GroupBy(entries, func(c Change) *apply.Outcome { return c.outcome }), strictestDefinition)
 }
 
-// strictestDefinition prefers, among equally strict entries, a deletion and then a definition that a controller
-// applies. If the result needs an approval, it names the files of the other definitions that this approval accepts.
+// strictestDefinition returns the strictest of an object's entries. Among equally strict ones, it prefers a deletion
+// and then a definition that a controller applies. If the result needs an approval, it names the files of the other
+// definitions that this approval accepts.
 func strictestDefinition(entries []Change) Change {
 	slices.SortStableFunc(entries, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.Disposition, b.Disposition), cmp.Compare(b.precedence, a.precedence))

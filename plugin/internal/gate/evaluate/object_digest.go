@@ -25,7 +25,7 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 	return first
 }
 
-// digestOfFirstDefinition covers a deletion, or else the first definition that is edited.
+// digestOfFirstDefinition returns the digest of a deletion, or else of the first definition that is edited.
 func (r objectReporter) digestOfFirstDefinition(mgmt management.Cluster, c *objectChange) string {
 	ref := c.object().Reference()
 	if c.action == deleted {
@@ -69,8 +69,9 @@ func (r objectReporter) otherDefinitions(c *objectChange) []string {
 	})...)
 }
 
-// editedDefinitions leaves out the unchanged manifests of an object, since a run on one folder may not see them.
-// It also leaves out an Application of the same name that an ApplicationSet generates.
+// editedDefinitions lists the new and edited definitions of an object in the head. It leaves out the unchanged ones,
+// since a run on one folder may not see them. It also leaves out an Application of the same name that an
+// ApplicationSet generates.
 func editedDefinitions(o *apply.Outcome) []target.DeliveredObject {
 	isUnchanged := map[target.DeliveredObject]bool{}
 	for _, d := range o.Definitions() {

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// LeadingJobs reads up to the first document that does not decode as a Job.
+// LeadingJobs returns the Jobs in a YAML text, up to the first document that does not decode as a Job.
 func LeadingJobs(text []byte) []batchv1.Job {
 	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
 	var jobs []batchv1.Job

@@ -76,8 +76,8 @@ func groupByCauses(list []rollout.Rollout, effects nodePoolEffects) [][]rollout.
 	})
 }
 
-// firstCauseKey is equal for one line which several Clusters share, as in a ClusterClass, and for the same field
-// in each Cluster's own file.
+// firstCauseKey returns the key that groups pools by their first cause. It is equal for one line which several
+// Clusters share, as in a ClusterClass, and for the same field in each Cluster's own file.
 func firstCauseKey(r rollout.Rollout, affectsSeveralClusters map[model.Position]bool) string {
 	if len(r.Because) == 0 { // The reason is only a sentence, which may refer to a field.
 		return withoutListIndexes(r.Field)

@@ -95,7 +95,8 @@ func (d *Check) remedySteps(style display.Style) []string {
 	})
 }
 
-// subjectOfStep returns "" if the remedy is about the whole change, or names its objects itself.
+// subjectOfStep names the object, unit or file that a remedy is about. It returns "" if the remedy is about the whole
+// change, or names its objects itself.
 func subjectOfStep(f *model.Finding, remedy model.Remedy) string {
 	// The subject of a finding without an object is a kind and a path, as in "Chart/charts/pools".
 	subject := cmp.Or(document.About(f.Object, ""), strings.Replace(f.Subject, "/", " ", 1), f.File)

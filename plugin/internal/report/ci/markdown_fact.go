@@ -69,7 +69,8 @@ func valueWithCode(value string) string {
 	return codeSpan(value)
 }
 
-// placeWithCode omits the column, which a reader of a comment has no use for.
+// placeWithCode shows a position's file, line and template as code. It omits the column, which a reader of a comment
+// has no use for.
 func placeWithCode(at model.Position) string {
 	place := codeSpan(document.Place(model.Position{File: at.File, Line: at.Line}))
 	if !strings.HasSuffix(at.File, at.Template) {

@@ -118,7 +118,8 @@ func cutAcceptance(rule string, fix *model.Fix) (correction string, how acceptan
 	return model.NewFix(fix.Remedies[:i]...).Description, acceptance{rule: rule, assumption: fix.Remedies[i].Text, command: command}
 }
 
-// writeHowToAccept follows the list of errors, and says once what each of their fixes would repeat.
+// writeHowToAccept writes the commands that accept the errors. It follows their list, and says once what each of their
+// fixes would repeat.
 func (m *markdown) writeHowToAccept(groups []check.RuleGroup, v *check.Verdict) {
 	offers := lists.FilterMap(slices.Concat(groups...), func(f *model.Finding) (acceptance, bool) {
 		if f.Fix == nil || f.Suppressed != nil {

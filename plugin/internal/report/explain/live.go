@@ -62,7 +62,8 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 	return rows
 }
 
-// revertNotes are all that shows that the nodes of a Healthy pool differ.
+// revertNotes returns the rows with the notes about a reverted update in place. Nothing else shows that the nodes of a
+// Healthy pool differ.
 func (v liveView) revertNotes(p *pool.Status) []string {
 	return lists.FlatMap(p.RevertNotes, func(note string) []string {
 		return display.ScreenRows(v.style, v.style.Wrap(display.Sentence(display.Clean(note)), "", "  "))

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// noteFinalNewline handles a text that ends inside a block scalar, without a newline. kubectl ends every line
-// before it parses, so it may read a longer value than kustomize does.
+// noteFinalNewline records the value that kubectl reads if a text ends inside a block scalar, without a newline.
+// kubectl ends every line before it parses, so it may read a longer value than kustomize does.
 func noteFinalNewline(prep *tree.Preparer, root *yaml.Node, text []byte) {
 	last := lastNode(root)
 	if endsWithNewline(text) || last.Style&(yaml.LiteralStyle|yaml.FoldedStyle) == 0 {

@@ -126,7 +126,7 @@ func adviceForExternalCause(t *tree.Tree, unmet steps.Unmet, link chain.Link) st
 	return "repair " + kindAndName(link.Object) + " first; " + subjectOf(t) + " then continues by itself"
 }
 
-// adviceForDeletedController is for a controller that is deleted before its work is done, as when the namespace
+// adviceForDeletedController says what to do if a controller is deleted before its work is done, as when the namespace
 // of a hosted control plane terminates. Removing a finalizer any earlier would leave its instance running.
 func adviceForDeletedController(t *tree.Tree, unmet steps.Unmet, deployment *model.Object) string {
 	situation := kindAndName(deployment) + " is being deleted, so it does not finish this work"

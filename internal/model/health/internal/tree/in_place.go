@@ -145,7 +145,8 @@ func (u InPlaceUpdate) stateByNode(state InPlaceMachine, node NodeUpdate) InPlac
 	return state
 }
 
-// addInPlaceStateOfNodes also counts the updated nodes, which the upgrader does not do while a node has failed.
+// addInPlaceStateOfNodes adds what the Nodes show to the state of an update in place. It also counts the updated
+// nodes, which the upgrader does not do while a node has failed.
 func (b builder) addInPlaceStateOfNodes() {
 	t := b.tree
 	t.InPlaceUpdate = t.InPlaceUpdate.withNodes(t.Machines)

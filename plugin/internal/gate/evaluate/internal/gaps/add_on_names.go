@@ -98,7 +98,8 @@ func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neede
 	return needed
 }
 
-// namespaceAndConfigMapsOf returns nothing unless o is a pool or a cluster.
+// namespaceAndConfigMapsOf lists the Namespace of a pool or cluster, if that can be deleted, and the ConfigMaps that
+// HyperShift gives its nodes. It returns nothing for other objects.
 func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs []model.Reference) {
 	gk := o.GroupKind()
 	if gk == manifest.NodePool || gk == manifest.HostedCluster {

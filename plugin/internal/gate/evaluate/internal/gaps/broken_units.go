@@ -43,7 +43,8 @@ func (f *finder) failsInClusterToo(u *target.Unit, gap render.Gap) bool {
 	return hasInvalidInput || f.isOldDanglingReference(u, gap)
 }
 
-// provablyHasNoMachines judges one revision of a unit by its source files, since it may have no output.
+// provablyHasNoMachines reports whether one revision of a unit is certain to deliver no machines. It goes by the
+// source files, since the unit may have no output.
 func (f *finder) provablyHasNoMachines(u *target.Unit) bool {
 	buildWasNotTried := u.Pending
 	if buildWasNotTried || u.Content.Has(manifest.Clusters|manifest.Machines) {
@@ -82,7 +83,7 @@ func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
 }
 
-// missingFileMayHaveBeenApplied covers this history:
+// missingFileMayHaveBeenApplied reports whether the cluster may still have the objects of a file that u lacks:
 //
 //	earlier     A commit deletes a file, but leaves it in kustomization.yaml. The build fails from then
 //	            on, so the file's objects stay in the cluster.

@@ -40,7 +40,8 @@ func (f *finder) isFatal(g Gap) bool {
 	return pipeline.IsFatalGap(u.Unit, g.Gap) // There is no earlier version to compare with.
 }
 
-// failedToRender also counts a failure that happens only here, for lack of values.
+// failedToRender reports whether a unit's render failed. A failure that happens only here, for lack of values, counts
+// too.
 func failedToRender(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Cause.Fails() })
 }
@@ -68,8 +69,9 @@ func (f *finder) errorFor(u *target.Unit, gap render.Gap) error {
 	return err
 }
 
-// repairHint is empty if the error's position already shows what to edit. The gap's own advice does not fit a unit
-// that built before, because ignoring a file or dropping an entry would hide or delete its pools.
+// repairHint returns the advice that ends a build error, or "" if the error's position already shows what to edit. The
+// gap's own advice does not fit a unit that built before, because ignoring a file or dropping an entry would hide or
+// delete its pools.
 func repairHint(u *target.Unit, gap render.Gap) string {
 	if _, ok := errors.AsType[*render.MissingFileError](gap.Err); ok {
 		return "; correct the path, or add the file"
@@ -98,7 +100,7 @@ func (f *finder) userNamed(file string) bool {
 	return f.change.IsNamedFile != nil && f.change.IsNamedFile(file)
 }
 
-// recordError keeps only the first error.
+// recordError stores a build error, unless an earlier one is stored.
 func (f *finder) recordError(err error) {
 	if f.buildErr == nil {
 		f.buildErr = err

@@ -47,7 +47,8 @@ func (use configUse) mayName(o render.SourceObject) bool {
 	return use.Kind == o.Link().Kind && render.GlobsOverlap(use.Name, o.NameGlob) && (isNamespaceUnknown || render.GlobsOverlap(use.Namespace, o.NamespaceGlob))
 }
 
-// findConfigUses also covers the pools that an ApplicationSet may generate.
+// findConfigUses lists the ConfigMaps and Secrets whose content reaches nodes. It also covers the pools that an
+// ApplicationSet may generate.
 func (f *finder) findConfigUses() (uses []configUse) {
 	for _, s := range f.change.Scopes {
 		for ref := range s.NodeContent() {

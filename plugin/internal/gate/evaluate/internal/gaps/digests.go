@@ -37,9 +37,9 @@ func BaseApprovalDigest(u *target.Unit) string {
 	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
 }
 
-// withDigestsOfAppSet keeps the stored approvals of an edited ApplicationSet valid. They have the digest of the head if
-// a changed gap of the head may have pools or their objects, and otherwise that of the base. Either covers the
-// change, because both have the new spec, and a supplement has the files.
+// withDigestsOfAppSet sets the digests of an edited ApplicationSet's gap so that stored approvals stay valid. They
+// have the digest of the head if a changed gap of the head may have pools or their objects, and otherwise that of the
+// base. Either covers the change, because both have the new spec, and a supplement has the files.
 func (f *finder) withDigestsOfAppSet(g Gap) Gap {
 	base, head := f.revisionsOfAppSet(g.Unit)
 	if !g.Blocks() || base == nil || head == nil || len(render.PossibleSources(g.Gap)) == 0 {

@@ -13,8 +13,8 @@ func (g Gap) LacksDownload() bool {
 	return g.Cause == render.Unavailable && g.Err != nil && !lacksLocalFile && g.Kind != render.LimitReached
 }
 
-// digestWithoutDownloads handles a release whose old chart is missing, as when its host is gone. It returns the
-// digest that a run without the new chart asks for, or "". That run knows even less, so its approval counts.
+// digestWithoutDownloads returns the digest that a run without a release's new chart asks for. That run knows even
+// less, so its approval counts. The result is "" unless the old chart is missing, as when its host is gone.
 func (f *finder) digestWithoutDownloads(inBase Gap) string {
 	head := inBase.Unit.HeadVersion()
 	if head == nil || !head.IsControllerManaged() || !inBase.LacksDownload() {

@@ -81,8 +81,8 @@ func (f *finder) collectFromHead() {
 	}
 }
 
-// collectFromBase runs second. It skips a unit that already fails the gate in the head, by itself or
-// through a parent that was not built, so that one change needs only one approval.
+// collectFromBase records the gaps of the base, after those of the head. It skips a unit that already fails the gate
+// in the head, by itself or through a parent that was not built, so that one change needs only one approval.
 func (f *finder) collectFromBase() {
 	blocked := target.UnitSet{}
 	for _, g := range f.found {

@@ -50,7 +50,8 @@ func (f *finder) findObjectUsers() objectUsers {
 	return users
 }
 
-// mayNeed goes by names alone, because an Application that was not generated may set any namespace.
+// mayNeed reports whether any of the users may need an object. It ignores namespaces, because an Application that was
+// not generated may set any.
 func (users objectUsers) mayNeed(o *render.Object) bool {
 	return slices.ContainsFunc(users.inexactSources, func(source render.GapItem) bool { return source.MayUse(o) }) ||
 		slices.Contains(users.generatorInputs, o.Link()) ||

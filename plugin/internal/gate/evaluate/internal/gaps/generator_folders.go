@@ -67,7 +67,8 @@ func (f *finder) changedItemsAreUnused(base, head *target.Unit) bool {
 	})
 }
 
-// otherGapMayReachMachines examines the changed gaps without items, such as that of an add-on's chart.
+// otherGapMayReachMachines reports whether a changed gap without items, such as that of an add-on's chart, may have
+// machines or an object that they need.
 func (f *finder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool {
 	return slices.ContainsFunc(set.Gaps, func(gap render.Gap) bool {
 		if len(gap.Items) > 0 || otherRevision.HasEqualGap(gap) {
@@ -77,8 +78,8 @@ func (f *finder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool 
 	})
 }
 
-// folderLosesItems finds a change that leaves the digest of a gap of the head as it was. That digest omits the
-// names of folders, so that copying one for a new cluster passes. But if a pool moves from sites/east to
+// folderLosesItems reports whether a gap of the head lacks items that the equal gap of the base has. A gap's digest
+// omits the names of folders, so that copying one for a new cluster passes. But if a pool moves from sites/east to
 // sites/west, or leaves one of two equal folders, Argo CD prunes it.
 func folderLosesItems(base *target.Unit, gap render.Gap) bool {
 	if base == nil || len(gap.Items) == 0 || gap.Extent == render.OnlyListed {

@@ -49,7 +49,7 @@ func (f *finder) classEditsReaching(u *target.Unit) []ClassEdit {
 	return lists.Filter(f.classEdits, func(edit ClassEdit) bool { return edit.Target.MayBeSame(u.Target) })
 }
 
-// digestWithClassEdits makes another edit of a class need another approval.
+// digestWithClassEdits adds the edits of ClusterClasses to a digest, so that another edit needs another approval.
 func digestWithClassEdits(digest string, edits []ClassEdit) string {
 	if len(edits) == 0 {
 		return digest

@@ -40,7 +40,8 @@ func (f *finder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	return true
 }
 
-// newUnitHidesMachineChange handles a unit that the base lacks, which usually only creates machines.
+// newUnitHidesMachineChange reports whether a gap of a unit that the base lacks may hide a change of existing
+// machines. Such a unit usually only creates machines.
 func (f *finder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.Kind == manifest.GitRepo.Kind:
@@ -70,7 +71,8 @@ func (f *finder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return old.HasEqualGap(gap) })
 }
 
-// fileMayDiffer is true for every file unless two revisions are compared.
+// fileMayDiffer reports whether the change may add, edit or remove a file. It is true for every file unless two
+// revisions are compared.
 func (f *finder) fileMayDiffer(name string) bool {
 	_, changed := f.change.Files[name]
 	return changed || !f.change.ComparesRevisions()

@@ -16,7 +16,8 @@ func (f *finder) losesAddOnFolder(g Gap) bool {
 	return !f.mayHaveDeliveredMachines(g.Unit.OtherSide)
 }
 
-// mayHaveDeliveredMachines looks at a unit of the base, and at all units that it defines.
+// mayHaveDeliveredMachines reports whether a unit of the base, or any unit below it, may have delivered an object that
+// affects machines.
 func (f *finder) mayHaveDeliveredMachines(old *target.Unit) bool {
 	if old.Pending || target.MayHidePools(old.Unit) {
 		return true // its output is not fully known

@@ -131,7 +131,8 @@ func (f *finder) onlyParameterSelects(u *target.Unit, namespace string) bool {
 	return u == base && !slices.ContainsFunc(lists.FlatMap(u.Gaps, render.PossibleObjects), isIt)
 }
 
-// revisionsOfAppSet returns nil twice unless u is an ApplicationSet, and the base is rendered too.
+// revisionsOfAppSet returns both revisions of an ApplicationSet, with nil for one that lacks it. Both are nil if u is
+// another kind of unit, or the base is not rendered.
 func (f *finder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) {
 	switch {
 	case u.Kind != manifest.ApplicationSet.Kind, !f.change.HasBase(), f.change.BaseIsPlain():
@@ -142,7 +143,8 @@ func (f *finder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) {
 	return u.BaseVersion(), u
 }
 
-// compareAppSet returns an empty result, which is not exact, unless u is an ApplicationSet that changes.
+// compareAppSet returns what the change does to the objects of an ApplicationSet's possible sources. The result is
+// empty, and not exact, unless u is an ApplicationSet that changes.
 func (f *finder) compareAppSet(u *target.Unit) apply.AppSetChange {
 	base, head := f.revisionsOfAppSet(u)
 	isUnchanged := !u.Changed() && slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
@@ -152,7 +154,8 @@ func (f *finder) compareAppSet(u *target.Unit) apply.AppSetChange {
 	return f.appSetChanges.Get(cmp.Or(head, base), func() apply.AppSetChange { return apply.CompareAppSet(base, head) })
 }
 
-// renderedRisks is empty unless u is an ApplicationSet, of either revision.
+// renderedRisks returns the risks to the Namespaces and configuration of pools that rendering the possible sources
+// shows. The result is empty unless u is an ApplicationSet, of either revision.
 func (f *finder) renderedRisks(u *target.Unit) gapRisks {
 	return f.appSetRisks.Get(u, func() gapRisks { return f.findRenderedRisks(u) })
 }

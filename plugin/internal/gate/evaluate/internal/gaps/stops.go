@@ -15,8 +15,8 @@ import (
 // in dependsOn. That one then waits forever, and so do all that depend on it. This file fails the change
 // if any of them delivers pools.
 
-// addStops handles the stops that the change adds to a unit. A certain one is an error. One that depends
-// on the state of the cluster needs an approval.
+// addStops records the stops that the change adds to a unit, if they hold up pools. A certain one is an error. One
+// that depends on the state of the cluster needs an approval.
 func (f *finder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
@@ -72,7 +72,7 @@ func (f *finder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*targ
 	})
 }
 
-// stopsBuild is false for a unit that only waits for a missing dependency.
+// stopsBuild reports whether a stop keeps its unit from building. Waiting for a missing dependency does not.
 func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependency }
 
 // isKnownToDeliverPools reports whether a unit or a descendant has pools in its output or, if its chart was
@@ -89,8 +89,8 @@ func hasRenderedBase(u *target.Unit) bool {
 	return u.InBothRevisions() && !u.BaseVersion().FromCluster
 }
 
-// digestOfStops keeps an approval from covering a different invalid file or dependency, which the
-// unit's digest omits.
+// digestOfStops returns a digest of the reasons for the stops. It keeps an approval from covering a different invalid
+// file or dependency, which the unit's digest omits.
 func digestOfStops(stops []render.Stop) string {
 	var parts []string
 	for _, stop := range stops {

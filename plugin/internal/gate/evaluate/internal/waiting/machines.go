@@ -70,7 +70,7 @@ func (c machineCounter) findings(s waitingSync) []model.Finding {
 	return []model.Finding{delivery.TooManyTogether(entries, together, *c.limit)}
 }
 
-// totalMachines counts a pool only once, even if two changes roll it.
+// totalMachines adds up the machines of the pools. A pool that two changes roll counts once, with its larger size.
 func totalMachines(pools []countedPool) int {
 	total := 0
 	for _, same := range lists.GroupBy(pools, func(p countedPool) string { return p.Subject }) {
@@ -123,7 +123,8 @@ func (c machineCounter) largestSize(e approval.Entry, side objectsByName) int {
 	return 0
 }
 
-// unsuppressed leaves out the pools that the user has exempted from the limit.
+// unsuppressed returns the pools that count toward the limit, which are those that the user has not exempted. A
+// baseline exempts none.
 func (c machineCounter) unsuppressed(pools []countedPool) []countedPool {
 	if c.suppress == nil {
 		return pools

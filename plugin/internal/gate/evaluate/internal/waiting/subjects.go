@@ -119,8 +119,8 @@ func (x *subjectIndex) syncOf(e approval.Entry) (_ syncID, found bool) {
 	return syncID{}, false
 }
 
-// syncOfMergedDeletion handles a pool that neither revision has. It takes the Application that delivers the
-// approval, or else the sync of the pool's cluster, or else the only sync of the repository.
+// syncOfMergedDeletion returns the sync that deletes a pool which neither revision has. It takes the Application that
+// delivers the approval, or else the sync of the pool's cluster, or else the only sync of the repository.
 func (x *subjectIndex) syncOfMergedDeletion(e approval.Entry, namespace string) (_ syncID, found bool) {
 	holdsEntry := func(o *render.Object) bool { return o.Origin.File == e.Position.File }
 	var all []syncID

@@ -83,7 +83,7 @@ func editedSyncs(change *pipeline.Change) map[syncID]bool {
 	return edited
 }
 
-// plainUnit stands for a list of objects that needed no rendering, and so has neither units nor outcomes.
+// plainUnit returns a unit for a list of objects that needed no rendering, and so has neither units nor outcomes.
 func plainUnit(objects []*model.Object) *target.Unit {
 	return &target.Unit{Unit: render.Plain(objects)}
 }
