@@ -15,7 +15,7 @@ func Advise(text string) Advice { return Advice{Text: text} }
 // AdviseReview returns advice that knows nothing better than an approval.
 func AdviseReview() Advice { return Advice{OrReview: true} }
 
-// AdviseOrReview returns advice such as "run with --fetch, or review the change and approve it".
+// AdviseOrReview returns advice that offers text, such as "run with --fetch", and then ReviewAdvice.
 func AdviseOrReview(text string) Advice { return Advice{Text: text, OrReview: true} }
 
 // Fix returns the advice for a finding.

@@ -76,8 +76,13 @@ var plainPath = regexp.MustCompile(`^[\w.][\w./@+-]*$`)
 
 // Advice returns the advice to ignore the folder, followed by the gap's other remedies.
 func (f IgnorableFolder) Advice(gap Gap) Advice {
-	otherwise := strings.Replace(gap.Advice.Text(), orIgnoreIt, "", 1)
-	return FinalAdvice(model.Advise("if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) + " or the setting ignorePaths; otherwise " + otherwise))
+	advice := gap.Advice.Final()
+	if advice.Text == "" { // A review alone completes the sentence.
+		advice = model.Advise(advice.String())
+	}
+	advice.Text = "if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) +
+		" or the setting ignorePaths; otherwise " + strings.Replace(advice.Text, orIgnoreIt, "", 1)
+	return FinalAdvice(advice)
 }
 
 // isUsedFromOutside reports whether a Flux or Argo CD object, a declared release or a unit of another folder reads

@@ -85,7 +85,7 @@ func (r *Report) downloadSteps() (steps []step) {
 }
 
 func privateSourcesURL() string {
-	return project.FileURL("docs/ci.md") + "#private-charts-and-repositories"
+	return project.FileURL("docs/ci-systems.md") + "#private-charts-and-repositories"
 }
 
 // unitsWith lists the units that have a problem with a download, in the work tree or in a replayed commit.

@@ -22,7 +22,7 @@ func ApprovalDigest(u *target.Unit, gap render.Gap) string {
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
 	case !u.DeletionRisk.IsZero():
 		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
-	case !u.HasEqualGap(gap):
+	case !u.HasEqualGap(gap): // The gap comes from the comparison, and not from rendering.
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
 	}
 	return u.ApprovalDigest

@@ -1,6 +1,8 @@
 package gaps
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -42,7 +44,9 @@ type ClassEdit struct {
 	MayRoll bool
 }
 
-func classEditMayRoll(edit ClassEdit) bool { return edit.MayRoll }
+func anyMayRoll(edits []ClassEdit) bool {
+	return slices.ContainsFunc(edits, func(edit ClassEdit) bool { return edit.MayRoll })
+}
 
 // Blocks reports whether the part may roll machines, so that a gate must fail.
 func (g Gap) Blocks() bool { return !g.Passes }

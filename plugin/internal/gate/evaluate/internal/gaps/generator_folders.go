@@ -42,7 +42,7 @@ func (f *finder) itemsShowWholeChange(base, head *target.Unit) bool {
 		return false
 	case len(apply.TransitionGaps(head)) > 0: // For example, pruning is switched on.
 		return false
-	case slices.ContainsFunc(f.classEdits, classEditMayRoll): // Its unchanged Clusters may roll.
+	case anyMayRoll(f.classEdits): // Its unchanged Clusters may roll.
 		return false
 	}
 	return !f.otherGapMayReachMachines(head, base) && !f.otherGapMayReachMachines(base, head)

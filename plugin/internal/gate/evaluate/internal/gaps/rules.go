@@ -109,7 +109,7 @@ func (f *finder) factsOf(g Gap) gapChange {
 		reason:            g.Reason,
 		excluded:          g.Excluded,
 		changed:           g.Changed,
-		classChanges:      slices.ContainsFunc(g.ClassEdits, classEditMayRoll),
+		classChanges:      anyMayRoll(g.ClassEdits),
 		firstApply:        !f.change.HasBase(),
 		hidesVisiblePools: restIsRendered && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
