@@ -13,25 +13,10 @@ import (
 // the pool, and has a gap in place of that base. This file finds the gaps that may explain such a
 // difference. In it, u.OtherSide is the same Kustomization, or other unit, in the other revision.
 
-// rendersLessThanOtherSide reports whether the output of u lacks a part for a reason that does not apply in
-// the other revision.
-func rendersLessThanOtherSide(u *target.Unit) bool {
-	for _, gap := range u.Gaps {
-		if gap.Cause == render.MattersIfChanged {
-			continue // the output is usable, and such a gap only tracks whether an input changes
-		}
-		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
-			return true
-		}
-	}
-	return false
-}
-
 // unbuiltBaseUnit explains why an object that seems new may exist already. It returns the object's unit, or
 // one above that, if it could not be rendered in the base. Otherwise it returns nil.
 func unbuiltBaseUnit(headUnit *target.Unit) *target.Unit {
-	if baseUnit := headUnit.OtherSide; baseUnit != nil && rendersLessThanOtherSide(baseUnit) {
+	if baseUnit := headUnit.OtherSide; baseUnit != nil && baseUnit.RendersLessThanOtherSide() {
 		return baseUnit
 	}
 
@@ -60,7 +45,7 @@ func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.
 func stopsRendering(baseUnit *target.Unit) bool {
-	return baseUnit.OtherSide != nil && rendersLessThanOtherSide(baseUnit.OtherSide)
+	return baseUnit.OtherSide != nil && baseUnit.OtherSide.RendersLessThanOtherSide()
 }
 
 // remedyForNewGap says how to find out whether a unit of the base still delivers an object, if the

@@ -33,6 +33,15 @@ func (u *Unit) HasEqualGap(gap render.Gap) bool {
 	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
 }
 
+// RendersLessThanOtherSide reports whether the unit's output lacks a part for a reason that does not apply in the
+// other revision.
+func (u *Unit) RendersLessThanOtherSide() bool {
+	return u.InBothRevisions() && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
+		hasSameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
+		return !gap.LeavesOutputUsable() && !slices.ContainsFunc(u.OtherSide.Gaps, hasSameReason)
+	})
+}
+
 // HeadAndBase returns the units of the head, followed by those of the base.
 func (c *Comparison) HeadAndBase() []*Unit { return slices.Concat(c.Head, c.Base) }
 

@@ -86,10 +86,7 @@ func (a attempt) replacesMoreMachines(withoutDownloads attempt) bool {
 // available. Its objects then look deleted, although no deletion was found.
 func (a attempt) stopsRendering() bool {
 	return slices.ContainsFunc(a.comparison.change.Units.Head, func(u *target.Unit) bool {
-		return a.tried[u.ID] && u.OtherSide != nil && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
-			isInBase := slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Reason == gap.Reason })
-			return gap.Cause != render.MattersIfChanged && !isInBase
-		})
+		return a.tried[u.ID] && u.RendersLessThanOtherSide()
 	})
 }
 

@@ -4,25 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/require"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
-
-// testInBothModes runs the scenarios with --base-ref, once with --changed-only and once without.
-func testInBothModes(t *testing.T, scenarios map[string]scenario) {
-	t.Helper()
-	t.Run("all units", func(t *testing.T) { testScenarios(t, revisions, scenarios) })
-	t.Run("changed only", func(t *testing.T) {
-		testScenarios(t, func(t *testing.T, s sides) *pipeline.Change {
-			t.Helper()
-			change, err := pipelinetest.Revisions(t, s.before, s.after).Compare(pipeline.Mode{ChangedOnly: true})
-			require.NoError(t, err)
-			return change
-		}, scenarios)
-	})
-}
 
 func poolNamed(name string) string { return with(web, "  name: web\n", "  name: "+name+"\n") }
 
@@ -62,7 +45,7 @@ func TestAnApplicationIsNotThePeerOfANamesake(t *testing.T) {
 		return scenario{change: change(before, after), blocked: notKnown, says: eastMayBeDeleted}
 	}
 
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"a list element moves to another hub": blocks(
 			hub("staging", "east", "north")+hub("prod", "west"),
 			hub("staging", "north")+hub("prod", "east", "west")),
@@ -114,7 +97,7 @@ func TestAnApplicationSetReadsOnlyItsOwnClusterSecrets(t *testing.T) {
 		return scenario{change: sides{unchanged + before, unchanged + after}, blocked: notAllowed, says: prodIsDeleted}
 	}
 
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"the Secret is removed, and another hub has one":      deletes(appliedProd+staging+root("staging", "root")+secret("staging", "pools"), secret("prod", "pools"), ""),
 		"the same for hubs that are applied by hand":          deletes(prod+staging+secret("staging", "pools"), secret("prod", "pools"), ""),
 		"the same for hubs whose sets have other names":       deletes(prod+hub("staging", "tests")+secret("staging", "pools"), secret("prod", "pools"), ""),
@@ -148,7 +131,7 @@ func TestAnEditOfAnyCandidateForValuesIsJudged(t *testing.T) {
 	editing := func(after string) sides { return sides{withSample + actual, withSample + after} }
 	west := release("west") + values("west", "web", "image-1", "3")
 
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"the farther one rolls a pool": {
 			change: editing(values("config", "web", "image-2", "3")), blocked: notAllowed, says: "MachineDeployment web: rolls yes Replace, 3 machines",
 		},
@@ -184,7 +167,7 @@ func TestAPoolMayBeInAnyNamespaceThatFits(t *testing.T) {
 	blank := file("setup/site.yaml", object("v1", "ConfigMap", "site", "data: {EAST: '', WEST: '', SITE: ''}"))
 	const mayBeIn = "its namespace is unknown and may be the Namespace capi-east"
 
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"a part of the name is a variable": {change: pruning("capi-east", reconciled(poolIn("capi-${SITE}"), fromSite)), blocked: notKnown, says: mayBeIn},
 		"the Namespace does not fit":       {change: pruning("status", reconciled(poolIn("capi-${SITE}"), fromSite))},
 		"a known variable rules it out":    {change: pruning("capi-east", reconciled(poolIn("${STAGE}-${SITE}"), with(fromSite, "{", "{substitute: {STAGE: prod}, ")))},
@@ -214,7 +197,7 @@ func TestEqualGapsAreCounted(t *testing.T) {
 	blank := file("setup/site.yaml", object("v1", "ConfigMap", "site", "data: {EAST: '', WEST: ''}"))
 	east := blank + reconciled(poolNamed("${EAST}"), "postBuild: {substituteFrom: [{kind: ConfigMap, name: site}]}")
 	forEachSite := released("{{ range .Values.sites }}\n"+poolNamed("''")+"{{ end }}", "values: {sites: [east, west]}")
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"one of two is removed":           {change: replacing(forEachSite, "[east, west]", "[east]"), blocked: nameless},
 		"a third is added":                {change: replacing(forEachSite, "[east, west]", "[east, west, north]")},
 		"one gets another blank variable": {change: replacing(east, "${EAST}", "${WEST}"), blocked: nameless},
@@ -237,7 +220,7 @@ func TestTheValuesOfAControllerMoveWithItsChart(t *testing.T) {
 	}
 	before := operator("operator", "values-prod.yaml", "one.example.com")
 	const unusedValues = "this file looks like values for the chart"
-	testInBothModes(t, map[string]scenario{
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"without an edit":              {change: sides{before, operator("charts/operator", "values-prod.yaml", "one.example.com")}},
 		"with an edit":                 {change: sides{before, operator("charts/operator", "values-prod.yaml", "two.example.com")}, blocked: unusedValues},
 		"the file alone, with an edit": {change: sides{before, operator("operator", "values-live.yaml", "two.example.com")}, blocked: unusedValues},
