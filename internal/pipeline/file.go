@@ -33,24 +33,6 @@ func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
 // InHead is false for a removed file.
 func (f ChangedFile) InHead() bool { return f.head.Tree.IsFile(f.name) }
 
-// CopiesOfRemovedFiles lists for each removed file the new files that have its content.
-func (c *Change) CopiesOfRemovedFiles() map[string][]string {
-	added := map[string][]string{}
-	for name, f := range c.Files {
-		if !f.InBase() {
-			id := f.head.Tree.ID(f.name)
-			added[id] = append(added[id], name)
-		}
-	}
-	copies := map[string][]string{}
-	for name, f := range c.Files {
-		if f.InBase() && !f.InHead() {
-			copies[name] = added[f.base.Tree.ID(f.name)]
-		}
-	}
-	return copies
-}
-
 // WithoutRevision strips the revision from a file name of the base: "main:a.yaml" becomes "a.yaml".
 func (c *Change) WithoutRevision(file string) string {
 	for _, g := range c.base.Graphs {

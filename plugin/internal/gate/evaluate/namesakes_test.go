@@ -221,8 +221,12 @@ func TestTheValuesOfAControllerMoveWithItsChart(t *testing.T) {
 	before := operator("operator", "values-prod.yaml", "one.example.com")
 	const unusedValues = "this file looks like values for the chart"
 	testWithAndWithoutChangedOnly(t, map[string]scenario{
-		"without an edit":              {change: sides{before, operator("charts/operator", "values-prod.yaml", "one.example.com")}},
-		"with an edit":                 {change: sides{before, operator("charts/operator", "values-prod.yaml", "two.example.com")}, blocked: unusedValues},
+		"without an edit": {change: sides{before, operator("charts/operator", "values-prod.yaml", "one.example.com")}},
+		"with an edit":    {change: sides{before, operator("charts/operator", "values-prod.yaml", "two.example.com")}, blocked: unusedValues},
+		"with an edit of values that equalled the defaults": {
+			change:  sides{operator("operator", "values-prod.yaml", "default.example.com"), operator("charts/operator", "values-prod.yaml", "two.example.com")},
+			blocked: unusedValues,
+		},
 		"the file alone, with an edit": {change: sides{before, operator("operator", "values-live.yaml", "two.example.com")}, blocked: unusedValues},
 	})
 }
