@@ -31,14 +31,20 @@ func (d deletions) mayDeleteWithUnknownNamespace(o *Outcome) {
 				if MayDelete.isMoreSevereThan(o.Action) {
 					o.escalate(effect{MayDelete, mayBeInRemovedNamespace.With(namespace.Kind, name, namespace.Why)})
 					o.Container = namespace
-					o.DeletionRemedy = unknownNamespaceRemedy
+					o.DeletionRemedy = unknownNamespaceRemedy(rendered)
 				}
 			}
 		}
 	}
 }
 
-const unknownNamespaceRemedy = "keep the Namespace, or make the object's namespace known; for a variable that git lacks, give --set NAME=VALUE"
+func unknownNamespaceRemedy(o target.DeliveredObject) string {
+	const remedy = "keep the Namespace, or make the object's namespace known; for a variable that git lacks, give --set NAME=VALUE"
+	if o.Unit.IsControllerManaged() {
+		return remedy
+	}
+	return remedy + "; if the object is only a sample that is never applied, leave its file out with --ignore"
+}
 
 // concernsMachines reports whether an object describes machines, or is a HelmRelease or the like that leads to pools.
 // If add-ons counted too, one with an unknown namespace would block the removal of every Namespace.
