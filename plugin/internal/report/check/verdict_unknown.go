@@ -168,5 +168,8 @@ func (v *Verdict) quotesPoolReason() bool {
 	if missing.note.ID == model.RemovalNoteID {
 		return false // That is the reason for another clause.
 	}
+	if len(v.unknown.changes) > 0 {
+		return false // The pools share their clause with those changes.
+	}
 	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason
 }
