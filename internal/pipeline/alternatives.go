@@ -112,13 +112,28 @@ func (p *partition) hiddenDefinitions(s *Scope, key target.Key) []*apply.Outcome
 	var hidden []*apply.Outcome
 	for _, copies := range p.relevantObjects(key, func(copies objectCopies) objectCopies { return p.possibleCopies(copies, key) }) {
 		for _, o := range p.possibleCopies(copies, key) {
-			if o != s.outcomes[o.Reference] {
-				hidden = append(hidden, o)
+			if visible := s.outcomes[o.Reference]; o != visible {
+				hidden = append(append(hidden, o), replacements(visible, o)...)
 			}
 			hidden = append(hidden, o.Further...)
 		}
 	}
 	return hidden
+}
+
+// replacements returns the updates that happen if the ConfigMap of another folder takes the place of a removed plain
+// one, as when the files of two sites are merged into a shared folder. visible may be nil.
+func replacements(visible, other *apply.Outcome) []*apply.Outcome {
+	if visible == nil || visible.GroupKind != manifest.ConfigMap || !isRemoved(visible) || len(other.Desired) == 0 || len(other.RenderedInHead) == 0 {
+		return nil
+	}
+	return lists.FilterMap(visible.Definitions(), func(removed *apply.Outcome) (*apply.Outcome, bool) {
+		if len(removed.Old) == 0 || len(removed.RenderedInBase) == 0 || removed.RenderedInBase[0].Unit.IsControllerManaged() {
+			return nil, false
+		}
+		pair := &target.Entry{Reference: visible.Reference, Target: visible.Target, RenderedInBase: removed.RenderedInBase[:1], RenderedInHead: other.RenderedInHead[:1]}
+		return &apply.Outcome{Entry: pair, Of: visible, Action: apply.Update, Old: removed.Old[:1], Desired: other.Desired[:1]}, true
+	})
 }
 
 // definition is an outcome, with a digest of all that the rules see of it.
@@ -155,7 +170,7 @@ func groupByFolder(outcomes []*apply.Outcome) [][]definition {
 
 // folderOf returns the folder of the definition that makes an outcome differ from the first of its name.
 func folderOf(o *apply.Outcome) string {
-	keepsFirstInHead := o.Of != nil && len(o.RenderedInHead) > 0 && o.RenderedInHead[0] == o.Of.RenderedInHead[0]
+	keepsFirstInHead := o.Of != nil && len(o.RenderedInHead) > 0 && slices.Index(o.Of.RenderedInHead, o.RenderedInHead[0]) == 0
 	if len(o.RenderedInHead) == 0 || keepsFirstInHead && len(o.RenderedInBase) > 0 {
 		return o.RenderedInBase[0].Unit.ManagementClusterPath
 	}

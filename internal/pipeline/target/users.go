@@ -130,6 +130,18 @@ func (users usersOfName) isInOtherSite(head DeliveredObject, u user) bool {
 	return u != anyUser && users.folders[outermostFolderWithout(folderOf(head), u.folderInHead)]
 }
 
+// candidates returns the definitions that a user in a folder may get. If the nearest ones are plain files, they may be
+// only samples, so every definition outside the folders of other users counts too.
+func (users usersOfName) candidates(definitions []DeliveredObject, folder string) []DeliveredObject {
+	near := nearest(definitions, folder)
+	if folder == "." || slices.ContainsFunc(near, hasController) {
+		return near
+	}
+	return lists.Filter(definitions, func(d DeliveredObject) bool {
+		return slices.Contains(near, d) || !users.isInOtherSite(d, user{folderInHead: folder})
+	})
+}
+
 func isReadByName(e *Entry) bool {
 	return e.GroupKind == manifest.ConfigMap || e.GroupKind == manifest.Secret
 }

@@ -26,7 +26,7 @@ var definedTwice = Rule{Meta: model.Meta{
 		name := o.Get("metadata", "name")
 		out.Report(model.Finding{
 			Fix:     &model.Fix{Description: model.ConflictAdvice(o, others)},
-			Message: o.Kind + " " + o.Name + " is defined more than once with different content; only the first definition is checked",
+			Message: o.Kind + " " + o.Name + " is defined more than once with different content",
 			Object:  o.Ref(), Field: name.Path(), Position: o.At(name),
 			Related: []model.Related{{Position: others[0].At(others[0].Value), Message: "another definition"}},
 		})

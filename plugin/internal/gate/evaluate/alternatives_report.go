@@ -17,8 +17,9 @@ import (
 )
 
 // A pool that only a further definition harms is reported as unknown, and its machines count towards the limit.
-// The approval of a pool records only the first definition of each object, so the changed object is approved in its
-// place. If no definition changes, as when a pool switches to a ConfigMap that is defined twice, the pool itself is.
+// The approval of a pool has the fields of only the first definition of each object, so the changed object is
+// approved in its place. If no definition changes, as when a pool switches to a ConfigMap that is defined twice, the
+// pool itself is.
 
 // possibleRollout is the verdict of a pool if a further definition applies.
 type possibleRollout struct {

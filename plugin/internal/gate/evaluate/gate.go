@@ -168,7 +168,11 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 
 	// The matcher finds the stored approval of each pool. These callbacks give it what only rendering knows.
 	matcher := g.newMatcher(in)
-	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
+	matcher.WrittenManifest = func(ref model.Reference) approval.Written {
+		written := writtenManifest(mgmt, ref)
+		written.HiddenInputs = append(written.HiddenInputs, furtherDefinitionSupplements(mgmt, ref, g.approvals.mask)...)
+		return written
+	}
 	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(scope, ref) }
 	matcher.Verdicts = pools
 	matcher.PassesRule = evaluated.passesRule

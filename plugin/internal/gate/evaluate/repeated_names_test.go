@@ -61,6 +61,8 @@ const ifApplied = "several manifests define it, and if this one applies, "
 
 func TestSitesThatRepeatAConfigMap(t *testing.T) {
 	east, west := siteWith("sites/east", "quiet"), siteWith("sites/west", "nosmt")
+	archived := strings.ReplaceAll(east+west, "sites/", "archive/sites/")
+	withoutFiles := poolIn("sites/east") + poolIn("sites/west") + tuningIn("shared", "quiet")
 	withoutOwn := poolIn("pools") + tuningIn("config", "quiet")
 	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"an edit of the second counts the machines": {
@@ -85,6 +87,9 @@ func TestSitesThatRepeatAConfigMap(t *testing.T) {
 			change:  sides{east + west + file("saved.yaml", tuningWith("nosmt")), poolIn("sites/east") + poolIn("sites/west") + file("saved.yaml", tuningWith("nosmt")) + tuningIn("shared", "quiet")},
 			blocked: "rollout/not-",
 		},
+		"merging the sites counts their machines beside a copy of all files": {
+			change: sides{east + west + archived, withoutFiles + archived}, blocked: notKnown, says: "NodePool west: rolls unknown Replace, 3 machines",
+		},
 		"a removal and an edit are both named":        {change: sides{east + west + siteWith("sites/z", "a"), east + poolIn("sites/west") + siteWith("sites/z", "b")}, blocked: "it also changes in sites/z/tuning.yaml"},
 		"a move that takes the values of the sample":  {change: sides{tuningIn("examples", "debug") + west, tuningIn("examples", "debug") + poolIn("sites/west") + file("sites/west/new.yaml", tuningWith("debug"))}, blocked: ifApplied},
 		"the limit on machines counts possible pools": {change: replacing(east+west, "nosmt", "debug"), option: limits(gate.Limits{MaxMachines: new(5)}), blocked: "it is unknown whether this change replaces the machines of NodePool"},
@@ -105,6 +110,12 @@ func TestAPoolThatSwitchesToARepeatedConfigMap(t *testing.T) {
 	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"whose second definition differs": {change: replacing(pool+next("debug"), "name: tuning", "name: next"), blocked: notKnown, says: depends},
 		"whose definitions are equal":     {change: replacing(pool+next("quiet"), "name: tuning", "name: next")},
+		"whose sample lies beside the pool": {
+			change: replacing(pool+with(next("debug"), "a/next", "pools/sample", "b/next", "z/next"), "name: tuning", "name: next"), blocked: notKnown, says: depends,
+		},
+		"whose other definition belongs to another site": {
+			change: replacing(pool+with(next("debug"), "a/next", "pools/next", "b/next", "z/next")+named("next", poolIn("z")), "name: tuning", "name: next"),
+		},
 		"or away from one, to the values of another site": {
 			change: sides{siteWith("east", "quiet") + west, siteWith("east", "quiet") + renamed("quiet")}, blocked: notKnown, says: depends,
 		},
@@ -210,6 +221,18 @@ func TestTheApprovalOfAFurtherDefinition(t *testing.T) {
 		"but no later edit of it":   {edited, []string{"debug", "other"}, notKnown},
 		"nor an edit of the first":  {edited, []string{"quiet", "other"}, notAllowed},
 		"nor an upgrade of a pool ": {edited, []string{"4.19.1", "4.19.2"}, notAllowed},
+	})
+}
+
+func TestTheApprovalOfAPoolThatIsDefinedTwice(t *testing.T) {
+	twice := file("pools/a.yaml", web) + file("pools/b.yaml", with(web, "image-1", "other-1"))
+	first, second := replacing(twice, "image-1", "image-2"), replacing(twice, "other-1", "other-2")
+	const outdated = "the further definitions of MachineDeployment"
+	testSequels(t, revisions, map[string]sequel{
+		"covers the approved edit":        {second, nil, ""},
+		"and scaling the first":           {first, []string{"replicas: 3", "replicas: 4"}, ""},
+		"but no later edit of the second": {second, []string{"other-2", "other-3"}, outdated},
+		"nor its first edit":              {first, []string{"other-1", "other-2"}, outdated},
 	})
 }
 
