@@ -81,6 +81,11 @@ func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 	return values
 }
 
+// MachineKeysOf lists the top-level keys of a values document that suggest machines.
+func MachineKeysOf(values model.Value) []string {
+	return slices.Sorted(maps.Keys(machineVariablesIn(values)))
+}
+
 func machineVariablesIn(variables model.Value) map[string]string {
 	values := map[string]string{}
 	for key, field := range variables.Fields() {

@@ -93,6 +93,9 @@ func dotFiles(g *render.Graph) []string {
 // which may be an environment, or example.com in a cluster's name.
 var examplePath = regexp.MustCompile(`(^|/)(examples?|samples?|docs?|tests|testdata|fixtures)/|(^|[/_.-])(example|sample)([_-][^/]*|\.values)?\.\w+$`)
 
+// IsExample reports whether the path of a file says that no cluster is installed with it.
+func IsExample(name string) bool { return examplePath.MatchString(name) }
+
 // isValuesFileOf reports whether a file looks like values for the chart, by its name or by its keys.
 func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart, name string) bool {
 	keys := g.KeysIn(t, name)

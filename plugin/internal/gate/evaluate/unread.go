@@ -2,7 +2,9 @@ package evaluate
 
 import (
 	"cmp"
+	"path"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -10,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 )
 
 // A script may run `helm install -f envs/prod.yaml`, with a file that no Kustomization, HelmRelease or
@@ -19,6 +22,7 @@ import (
 //   - Its text contains the manifest of a pool or cluster.
 //   - It sets a key that identifies it as values for a chart with machines.
 //   - It has Helm values, and nothing that is rendered from the repository has machines.
+//   - It is named like Helm values, and several of its keys suggest machines.
 //   - It may reach machines through ytt.
 //
 // The remedy for values is to list the release in the setting `releases`. It is then rendered like
@@ -74,7 +78,26 @@ func (d scriptInputDetector) riskOfUnreferencedFile(name string) *fileRisk {
 	if d.mayBeOnlyMachineSource(file) {
 		return d.riskAsHelmValues(name, nothingReads+" these Helm values, and no pool was found in the repository")
 	}
-	return nil
+	return d.riskFromMachineKeys(name)
+}
+
+// riskFromMachineKeys recognizes edited values of a cluster's chart that the repository does not have. One key
+// is not enough, since an add-on may have kubernetesVersion too.
+func (d scriptInputDetector) riskFromMachineKeys(name string) *fileRisk {
+	file := d.change.Files[name]
+	isNamedAsValues := strings.Contains(path.Base(name), "values") && !chart.IsExample(name)
+	if !isNamedAsValues || !file.ChangesValues() || d.valuesOfUninstalledCharts()[name] {
+		return nil
+	}
+	before, after := file.Manifests()
+	if before == nil || after == nil {
+		return nil
+	}
+	keys := render.MachineKeysOf(before.Document())
+	if len(keys) < 2 {
+		return nil
+	}
+	return d.riskAsHelmValues(name, nothingReads+" these Helm values, but they set "+keys[0]+" and "+keys[1])
 }
 
 // riskThroughYtt also applies to a file that is rendered, since the code of ytt is in YAML comments.

@@ -56,6 +56,19 @@ func TestTheValuesOfAChartThatWasNotRead(t *testing.T) {
 	})
 }
 
+func TestTheValuesOfAMissingChartBesideOtherPools(t *testing.T) {
+	const cluster = "kubernetesVersion: first\nnodeGroups: [web]"
+	pool := file("pool.yaml", web)
+	edited := func(name, text string) sides { return replacing(pool+file(name, text), "first", "second") }
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
+		"two keys of machines block": {change: edited("prod/values.yaml", cluster), blocked: "they set kubernetesVersion and nodeGroups"},
+		"one passes":                 {change: edited("dns/values.yaml", "kubernetesVersion: first\nttl: 5")},
+		"so does an example":         {change: edited("examples/values.yaml", cluster)},
+		"the file of another tool":   {change: edited("talconfig.yaml", cluster)},
+		"and a new cluster":          {change: adding(pool, file("prod/values.yaml", cluster))},
+	})
+}
+
 func TestAFileWhoseTextHoldsAPool(t *testing.T) {
 	edited := func(name, text string) sides {
 		return replacing(file("pool.yaml", nodePool)+file(name, text), "image-1", "image-2")
