@@ -97,7 +97,7 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 // be nil, does not show: both are deleted, or another folder removes its copy or adds an equal one.
 func (p *partition) addsNothingTo(visible, hidden *apply.Outcome, key target.Key) bool {
 	switch {
-	case visible == nil:
+	case visible == nil, len(hidden.OnlyFor) > 0 && hidden.Whole() == visible:
 		return false
 	case mayBeDeleted(visible):
 		return mayBeDeleted(hidden)

@@ -1,14 +1,11 @@
 package pipeline
 
 import (
-	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // CopiesOfRemovedFiles lists for each removed file the new files that it may have become without an edit. They have
-// its content, and their path does not end more like that of another removed file:
+// its content, and neither path has a better match, which is one with a longer common end:
 //
 //	shop/values-test.yaml  size: small   ->   charts/shop/values-test.yaml  size: small
 //	shop/values-prod.yaml  size: small   ->   charts/shop/values-prod.yaml  size: large
@@ -20,38 +17,34 @@ func (c *Change) CopiesOfRemovedFiles() map[string][]string {
 	for name, f := range c.Files {
 		if f.InBase() && !f.InHead() {
 			removed = append(removed, name)
-			for _, suffix := range pathSuffixes(name) {
+			for suffix := name; suffix != ""; _, suffix, _ = strings.Cut(suffix, "/") {
 				endsRemovedPath[suffix] = true
 			}
 		}
 	}
 
-	// A new file may stem from the removed files that have its content, and the longest suffix that any has.
 	type origin struct{ contentID, suffix string }
-	added := map[origin][]string{}
+	added, endsNewPath := map[origin][]string{}, map[string]bool{}
 	for name, f := range c.Files {
-		suffixes := pathSuffixes(name)
-		if i := slices.IndexFunc(suffixes, func(suffix string) bool { return endsRemovedPath[suffix] }); i >= 0 && !f.InBase() {
-			key := origin{f.head.Tree.ID(f.name), suffixes[i]}
+		if !f.InBase() {
+			key := origin{f.head.Tree.ID(f.name), longestSuffix(name, endsRemovedPath)}
 			added[key] = append(added[key], name)
+			endsNewPath[key.suffix] = true
 		}
 	}
 
 	copies := map[string][]string{}
 	for _, name := range removed {
 		f := c.Files[name]
-		id := f.base.Tree.ID(f.name)
-		copies[name] = lists.FlatMap(pathSuffixes(name), func(suffix string) []string { return added[origin{id, suffix}] })
+		copies[name] = added[origin{f.base.Tree.ID(f.name), longestSuffix(name, endsNewPath)}]
 	}
 	return copies
 }
 
-// pathSuffixes returns "a/b.yaml", "b.yaml" and "" for the path a/b.yaml.
-func pathSuffixes(name string) []string {
-	suffixes := []string{name}
-	for name != "" {
+// longestSuffix returns the longest suffix of a path that is in a set, or "".
+func longestSuffix(name string, set map[string]bool) string {
+	for name != "" && !set[name] {
 		_, name, _ = strings.Cut(name, "/")
-		suffixes = append(suffixes, name)
 	}
-	return suffixes
+	return name
 }

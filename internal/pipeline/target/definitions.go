@@ -217,7 +217,6 @@ func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Ent
 		return nil
 	}
 
-	users := p.users().of(e)
 	var entries []*Entry
 	byPair := map[definitionPair]*Entry{}
 	add := func(pair definitionPair, u user) {
@@ -228,14 +227,15 @@ func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Ent
 		byPair[pair].OnlyFor = append(byPair[pair].OnlyFor, u.Reference)
 	}
 	for _, u := range p.users().beginning[e.Reference] {
-		for _, head := range users.candidates(e.RenderedInHead, u.folderInHead) {
-			if u.mayRead(e) && !p.haveEqualContent(first.head, head) {
+		for _, head := range p.users().candidates(e.RenderedInHead, u.folderInHead) {
+			isJudgedAsNew := len(e.RenderedInBase) == 0
+			if u.mayRead(e) && !isJudgedAsNew && !p.haveEqualContent(first.head, head) {
 				add(definitionPair{first.base, head}, u)
 			}
 		}
 	}
 	for _, u := range p.users().ceasing[e.Reference] {
-		for _, base := range users.candidates(e.RenderedInBase, u.folderInBase) {
+		for _, base := range p.users().candidates(e.RenderedInBase, u.folderInBase) {
 			if u.mayRead(e) && !p.haveEqualContent(first.base, base) {
 				add(definitionPair{base, first.head}, u)
 			}

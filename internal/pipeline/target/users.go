@@ -31,6 +31,8 @@ type userIndex struct {
 	// pools has one pool or cluster for each folder. They stand for the users of kinds that are not read by name,
 	// such as hosts and controllers.
 	pools []user
+	// poolFolders are the folders with any of those in or below them.
+	poolFolders map[string]bool
 	// beginning and ceasing have the existing users to which the change adds a reference, or from which it takes one.
 	beginning, ceasing map[model.Reference][]user
 }
@@ -46,6 +48,7 @@ func indexUsers(entries []*Entry) *userIndex {
 		}
 	}
 	index.pools = lists.Distinct(index.pools)
+	index.poolFolders = foldersAbove(index.pools)
 	return index
 }
 
@@ -113,16 +116,22 @@ func (index *userIndex) of(e *Entry) usersOfName {
 	}
 	all = lists.Distinct(lists.Filter(all, func(u user) bool { return u.mayRead(e) }))
 
-	users := usersOfName{existing: lists.Filter(all, func(u user) bool { return u.folderInBase != "" }), folders: map[string]bool{}}
-	for _, u := range all {
-		for folder := range revision.Ancestors(u.folderInHead) {
-			users.folders[folder] = true
-		}
-	}
+	users := usersOfName{existing: lists.Filter(all, func(u user) bool { return u.folderInBase != "" }), folders: foldersAbove(all)}
 	if len(users.existing) == 0 {
 		users.existing = []user{anyUser}
 	}
 	return users
+}
+
+// foldersAbove returns the folders with any of the users in or below them.
+func foldersAbove(users []user) map[string]bool {
+	folders := map[string]bool{}
+	for _, u := range users {
+		for folder := range revision.Ancestors(u.folderInHead) {
+			folders[folder] = true
+		}
+	}
+	return folders
 }
 
 // isInOtherSite reports whether a definition lies in a folder that has users of its own, but not u.
@@ -131,14 +140,14 @@ func (users usersOfName) isInOtherSite(head DeliveredObject, u user) bool {
 }
 
 // candidates returns the definitions that a user in a folder may get. If the nearest ones are plain files, they may be
-// only samples, so every definition outside the folders of other users counts too.
-func (users usersOfName) candidates(definitions []DeliveredObject, folder string) []DeliveredObject {
+// only samples, so every definition outside the folders of other pools counts too.
+func (index *userIndex) candidates(definitions []DeliveredObject, folder string) []DeliveredObject {
 	near := nearest(definitions, folder)
 	if folder == "." || slices.ContainsFunc(near, hasController) {
 		return near
 	}
 	return lists.Filter(definitions, func(d DeliveredObject) bool {
-		return slices.Contains(near, d) || !users.isInOtherSite(d, user{folderInHead: folder})
+		return slices.Contains(near, d) || !index.poolFolders[outermostFolderWithout(folderOf(d), folder)]
 	})
 }
 

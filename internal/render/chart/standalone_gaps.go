@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -134,13 +135,15 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 }
 
 // mayMove reports whether the other revision lacks a values file of the chart in dir, and has a file in its stead:
-// one of the same name elsewhere, or another values file of that chart.
+// one of the same name elsewhere, or another values file of that chart, which may have moved too.
 func mayMove(g *render.Graph, dir, name string) bool {
 	if g.Other == nil || g.Other.IsFile(name) {
 		return false
 	}
+	chartMoves := !g.Other.IsFile(path.Join(dir, discover.ChartFile))
 	return slices.ContainsFunc(g.Other.Files("."), func(other string) bool {
-		isAlike := path.Base(other) == path.Base(name) || revision.Within(other, dir) && isValuesFile(dir, other)
+		isInMovedChart := chartMoves && isValuesFile(path.Dir(other), other)
+		isAlike := path.Base(other) == path.Base(name) || isValuesFile(dir, other) || isInMovedChart
 		return isAlike && !g.Tree.IsFile(other)
 	})
 }

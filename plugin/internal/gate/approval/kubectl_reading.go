@@ -17,9 +17,9 @@ import (
 // kubectlReading ends the stored name of that supplement, and must never change.
 const kubectlReading = " as kubectl reads it"
 
-// collectWithKubectlReading is collect, with that supplement for each manifest that needs it.
+// collectWithKubectlReading is collectWithFurtherDefinitions, with that supplement for each manifest that needs it.
 func (s *manifestCollector) collectWithKubectlReading(pool rollout.Rollout) []*excerpt {
-	excerpts := s.collect(pool)
+	excerpts := s.collectWithFurtherDefinitions(pool)
 	if !slices.ContainsFunc(excerpts, func(e *excerpt) bool { return len(model.Disputes(e.object)) > 0 || s.editsMergedValues(e.object) }) {
 		return excerpts
 	}

@@ -60,6 +60,8 @@ type Written struct {
 	Tokens map[string]string
 	// HiddenInputs have digests of the parts of a chart's template that unreadable values may enable.
 	HiddenInputs []Supplement
+	// Further are the other definitions of the name that may apply instead of Object.
+	Further []*model.Object
 }
 
 // Pool implements gate.Approver. It looks for an approval of the pool, and then of a unit that delivers it.

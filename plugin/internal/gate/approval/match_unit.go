@@ -80,12 +80,15 @@ func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 // causedOutsideUnit reports whether a manifest of another unit contributes to a rollout. For example,
 // the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
 func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
-	// A Secret is among a pool's inputs only if its user data is edited. It has no excerpt.
+	// A Secret is among the inputs of a MachinePool only if its user data is edited. It has no excerpt.
 	isUserDataOfOtherUnit := func(input model.Reference) bool {
 		o := getObject(m.Change.New, input)
 		return slices.Contains(kinds.SecretAndConfigMapKinds, input.GroupKind) && (o == nil || o.Origin.Unit != unit)
 	}
-	return slices.ContainsFunc(r.Inputs, isUserDataOfOtherUnit) || slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
+	if r.Kind == "MachinePool" && slices.ContainsFunc(r.Inputs, isUserDataOfOtherUnit) {
+		return true
+	}
+	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
 		return e.object.Origin.Unit != unit && m.contributesToRollout(e.object, r, s)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -139,4 +140,14 @@ func withCoveredPools(v Verdicts, evaluated mgmtResult, gated *gate.Input) Verdi
 	}
 	v.addPossibleRollouts(evaluated.coveredPools, evaluated.mgmt)
 	return v
+}
+
+// furtherDefinitions lists the other manifests of a pool, cluster or template, which the pool's approval must record.
+// It is empty unless two revisions are compared, since a preflight sees only the manifests of its own sync.
+func furtherDefinitions(mgmt management.Cluster, ref model.Reference) []*model.Object {
+	o := mgmt.Scope.Outcome(ref)
+	if o == nil || len(o.RenderedInHead) < 2 || !kinds.DescribesMachines(ref.GroupKind) || !mgmt.Change.ComparesRevisions() {
+		return nil
+	}
+	return lists.Map(o.RenderedInHead[1:], func(further target.DeliveredObject) *model.Object { return further.Object.Object })
 }

@@ -170,7 +170,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written {
 		written := writtenManifest(mgmt, ref)
-		written.HiddenInputs = append(written.HiddenInputs, furtherDefinitionSupplements(mgmt, ref, g.approvals.mask)...)
+		written.Further = furtherDefinitions(mgmt, ref)
 		return written
 	}
 	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(scope, ref) }

@@ -22,6 +22,9 @@ func TestAMoveOfWhatIsNotRendered(t *testing.T) {
 		"and one of them is edited": {
 			change: sides{chart + twin("shop", "image-7"), moved + twin("charts/shop", "image-8")}, blocked: looksLikeValues,
 		},
+		"it moves with an edit, and a new file has the old values": {
+			change: sides{chart, with(moved, "image-7", "image-8") + twin("charts/shop", "image-7")}, blocked: looksLikeValues,
+		},
 		"it moves, and two files swap their values": {
 			change: sides{chart + twin("shop", "image-8"), with(moved, "image-7", "image-8") + twin("charts/shop", "image-7")}, blocked: looksLikeValues,
 		},

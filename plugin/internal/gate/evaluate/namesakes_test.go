@@ -227,6 +227,8 @@ func TestTheValuesOfAControllerMoveWithItsChart(t *testing.T) {
 			change:  sides{operator("operator", "values-prod.yaml", "default.example.com"), operator("charts/operator", "values-prod.yaml", "two.example.com")},
 			blocked: unusedValues,
 		},
+		"with a new name and an edit":  {change: sides{before, operator("charts/operator", "values-live.yaml", "two.example.com")}, blocked: unusedValues},
+		"with only a new name":         {change: sides{before, operator("charts/operator", "values-live.yaml", "one.example.com")}},
 		"the file alone, with an edit": {change: sides{before, operator("operator", "values-live.yaml", "two.example.com")}, blocked: unusedValues},
 	})
 }

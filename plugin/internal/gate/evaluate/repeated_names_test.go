@@ -106,6 +106,7 @@ func TestAPoolThatSwitchesToARepeatedConfigMap(t *testing.T) {
 	renamed := func(argument string) string {
 		return named("own", poolIn("west")) + named("own", tuningIn("west", argument))
 	}
+	renamedEast := named("own", poolIn("east")) + named("own", tuningIn("east", "quiet"))
 	const depends = "it depends on which definition of ConfigMap"
 	testWithAndWithoutChangedOnly(t, map[string]scenario{
 		"whose second definition differs": {change: replacing(pool+next("debug"), "name: tuning", "name: next"), blocked: notKnown, says: depends},
@@ -114,7 +115,11 @@ func TestAPoolThatSwitchesToARepeatedConfigMap(t *testing.T) {
 			change: replacing(pool+with(next("debug"), "a/next", "pools/sample", "b/next", "z/next"), "name: tuning", "name: next"), blocked: notKnown, says: depends,
 		},
 		"whose other definition belongs to another site": {
-			change: replacing(pool+with(next("debug"), "a/next", "pools/next", "b/next", "z/next")+named("next", poolIn("z")), "name: tuning", "name: next"),
+			change: replacing(pool+with(next("debug"), "a/next", "pools/next", "b/next", "z/next")+with(poolIn("z"), "name: tuning", "name: other"), "name: tuning", "name: next"),
+		},
+		"while every site renames its own": {change: sides{siteWith("east", "quiet") + west, renamedEast + renamed("nosmt")}},
+		"and one takes the values of another": {
+			change: sides{siteWith("east", "quiet") + west, renamedEast + renamed("quiet")}, blocked: notKnown, says: "NodePool west: rolls unknown",
 		},
 		"or away from one, to the values of another site": {
 			change: sides{siteWith("east", "quiet") + west, siteWith("east", "quiet") + renamed("quiet")}, blocked: notKnown, says: depends,
@@ -225,12 +230,13 @@ func TestTheApprovalOfAFurtherDefinition(t *testing.T) {
 }
 
 func TestTheApprovalOfAPoolThatIsDefinedTwice(t *testing.T) {
-	twice := file("pools/a.yaml", web) + file("pools/b.yaml", with(web, "image-1", "other-1"))
+	twice := file("pools/a.yaml", web) + file("pools/b.yaml", with(web, "image-1", "other-1", "replicas: 3", "replicas: 7"))
 	first, second := replacing(twice, "image-1", "image-2"), replacing(twice, "other-1", "other-2")
-	const outdated = "the further definitions of MachineDeployment"
+	const outdated = "the definitions of MachineDeployment"
 	testSequels(t, revisions, map[string]sequel{
 		"covers the approved edit":        {second, nil, ""},
 		"and scaling the first":           {first, []string{"replicas: 3", "replicas: 4"}, ""},
+		"or the second":                   {second, []string{"replicas: 7", "replicas: 8"}, ""},
 		"but no later edit of the second": {second, []string{"other-2", "other-3"}, outdated},
 		"nor its first edit":              {first, []string{"other-1", "other-2"}, outdated},
 	})
