@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Mode says how the head (the proposed state) is compared with the base (the current state).
@@ -108,6 +109,11 @@ func (c *Change) HasBase() bool { return c.base != nil }
 
 // BaseIsPlain reports whether the base is a cluster, a dump or manifests without units.
 func (c *Change) BaseIsPlain() bool { return c.base != nil && c.base.Plain != nil }
+
+// DesiredObjects returns the objects of all management clusters after the change, including Unaffected.
+func (c *Change) DesiredObjects() []*model.Object {
+	return append(lists.FlatMap(c.Scopes, func(s *Scope) []*model.Object { return s.Desired.All() }), c.Unaffected...)
+}
 
 // StoredObjects returns the objects of a base that is a cluster or a dump.
 func (c *Change) StoredObjects() []*model.Object {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -18,7 +17,7 @@ type PoolNamespaces []render.NamespacePattern
 // PoolNamespaces lists the Namespaces whose deletion would delete pools.
 func (c *Change) PoolNamespaces(machineKinds []kinds.Link) PoolNamespaces {
 	var found []render.NamespacePattern
-	objects := append(c.StoredObjects(), lists.FlatMap(c.Scopes, func(s *Scope) []*model.Object { return s.Desired.All() })...)
+	objects := append(c.StoredObjects(), c.DesiredObjects()...)
 	for _, u := range target.DeliveredUnits(c.Units.HeadAndBase()) {
 		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
 		for _, o := range u.Objects {

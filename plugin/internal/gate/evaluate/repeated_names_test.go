@@ -314,3 +314,15 @@ func mayIgnoreEdits(o *render.Object) bool {
 	return o.Mentions("ignoreDifferences") || o.Mentions("RespectIgnoreDifferences") || o.Find("spec", "ignore").Exists() ||
 		strings.Contains(manifest.Canonical(o.Find("metadata", "annotations")), "toolkit.fluxcd.io")
 }
+
+// With --changed-only, neither environment has anything to report, but the chart may still affect their pools.
+func TestAnUnrenderedChartBesideSiblingEnvironments(t *testing.T) {
+	edited := func(template string) sides {
+		environments := file("prod/pool.yaml", tunedNodePool) + file("test/pool.yaml", tunedNodePool)
+		return replacing(released(`{{ fail "it needs a cluster" }}`+"\n"+template, "values: {note: one}")+environments, "note: one", "note: two")
+	}
+	testWithAndWithoutChangedOnly(t, map[string]scenario{
+		"blocks with the ConfigMap of their pools": {change: edited(tuningWith("quiet")), blocked: notKnown},
+		"passes with another ConfigMap":            {change: edited(banner)},
+	})
+}

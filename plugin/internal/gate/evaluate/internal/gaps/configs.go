@@ -49,7 +49,13 @@ func (use configUse) mayName(o render.SourceObject) bool {
 
 // findConfigUses lists the ConfigMaps and Secrets whose content reaches nodes. It also covers the pools that an
 // ApplicationSet may generate.
-func (f *finder) findConfigUses() (uses []configUse) {
+func (f *finder) findConfigUses() []configUse {
+	ofGeneratedPools := lists.FlatMap(target.DeliveredUnits(f.change.Units.HeadAndBase()), f.configUsesOfGeneratedPools)
+	return lists.Distinct(slices.Concat(f.configUsesOfRenderedPools(), ofGeneratedPools))
+}
+
+// configUsesOfRenderedPools lists the uses in every management cluster, even if --changed-only reports nothing in it.
+func (f *finder) configUsesOfRenderedPools() (uses []configUse) {
 	for _, s := range f.change.Scopes {
 		for ref := range s.NodeContent() {
 			uses = append(uses, configUse{Reference: ref, outcome: s.Outcome(ref)})
@@ -60,10 +66,7 @@ func (f *finder) findConfigUses() (uses []configUse) {
 			uses = append(uses, lists.Map(kinds.NodeContent(o), func(ref model.Reference) configUse { return configUse{Reference: ref} })...)
 		}
 	}
-	for _, u := range target.DeliveredUnits(f.change.Units.HeadAndBase()) {
-		uses = append(uses, f.configUsesOfGeneratedPools(u)...)
-	}
-	return lists.Distinct(uses)
+	return uses
 }
 
 // configUsesOfGeneratedPools renders the possible sources of an ApplicationSet. It is empty for any other unit.

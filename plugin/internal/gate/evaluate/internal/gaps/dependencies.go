@@ -2,12 +2,10 @@ package gaps
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -45,11 +43,10 @@ func (f *finder) isKindOfMachines(link kinds.Link) bool {
 
 // findPoolDependencies lists the ConfigMaps and Secrets that configure nodes.
 func (f *finder) findPoolDependencies() []model.Reference {
-	return lists.Distinct(lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []model.Reference { return slices.Collect(maps.Keys(s.NodeContent())) }))
+	return lists.Distinct(lists.Map(f.configUsesOfRenderedPools(), func(use configUse) model.Reference { return use.Reference }))
 }
 
 // findHostKinds lists kinds such as BareMetalHost, if a pool uses their provider.
 func (f *finder) findHostKinds() []model.GroupKind {
-	objects := lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
-	return kinds.NewIndirectInputs(objects).HostKinds()
+	return kinds.NewIndirectInputs(f.change.DesiredObjects()).HostKinds()
 }

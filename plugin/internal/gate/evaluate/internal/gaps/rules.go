@@ -146,12 +146,10 @@ func (f *finder) isUnusedIfReached(g Gap) bool {
 	if g.IfReached.Extent != render.OnlyListed || f.mayContainDependency(g.Unit, g.IfReached.Listed) {
 		return false
 	}
-	for _, s := range f.change.Scopes {
-		for _, o := range s.Desired.All() {
-			isMentioned := func(link kinds.Link) bool { return o.Mentions(link.Name) }
-			if kinds.DescribesMachines(o.GroupKind()) && slices.ContainsFunc(g.IfReached.Listed, isMentioned) {
-				return false
-			}
+	for _, o := range f.change.DesiredObjects() {
+		isMentioned := func(link kinds.Link) bool { return o.Mentions(link.Name) }
+		if kinds.DescribesMachines(o.GroupKind()) && slices.ContainsFunc(g.IfReached.Listed, isMentioned) {
+			return false
 		}
 	}
 	return true
