@@ -101,10 +101,13 @@ type pullRequest struct {
 // approvalWindow counts in days of the history. Zero leaves that end open.
 type approvalWindow struct{ opens, closes int }
 
-func (w approvalWindow) flags() []string {
+// windowFlags returns the flags with which approve sets exactly this window.
+func (h *history) windowFlags(w approvalWindow) []string {
 	var flags []string
 	if w.opens > 0 {
 		flags = append(flags, "--not-before", noonOf(w.opens))
+	} else if slices.ContainsFunc(h.commits, func(pr pullRequest) bool { return pr.window.opens > h.today() }) {
+		flags = append(flags, "--not-before", "0s") // Otherwise approve keeps the window of a waiting approval.
 	}
 	if w.closes > 0 {
 		flags = append(flags, "--until", noonOf(w.closes))
@@ -179,7 +182,7 @@ func (h *history) merge(pr pullRequest) {
 		require.NotEmpty(t, first.command, "way: the report prints no command")
 	}
 
-	approved := h.approve(first.command, pr.window.flags()...)
+	approved := h.approve(first.command, h.windowFlags(pr.window)...)
 	if !first.passes || approved != pr.approvals {
 		second := h.check("main")
 		require.True(t, second.passes, "way: blocked after %q:\n%s", first.command, second.errors)
@@ -230,7 +233,7 @@ func (h *history) sync(c int, pr pullRequest, approved approvalFiles) approvalFi
 	if want.isRefused || want.movesPool {
 		// A preflight sees more than CI reported: the version that runs, or that its Kustomization does prune the pool.
 		for _, blocked := range h.preflights(live, pr.fleet, approved, dayOfSync) {
-			approved = h.approve(blocked.command, pr.window.flags()...)
+			approved = h.approve(blocked.command, h.windowFlags(pr.window)...)
 		}
 	}
 	require.Empty(h.t, h.preflights(live, pr.fleet, approved, dayOfSync), "preflight: an approved sync is blocked")
