@@ -245,7 +245,7 @@ func (h *history) sync(c int, pr pullRequest, approved approvalFiles) approvalFi
 }
 
 func (h *history) checkBlockedSyncs(live fleet, pr pullRequest, approved approvalFiles) {
-	require.NotEmpty(h.t, h.preflights(live, pr.fleet, pr.approvals, h.today()), "preflight: an unapproved sync passes")
+	require.NotEmpty(h.t, h.preflights(live, pr.fleet, pr.approvals, h.today()), "preflight: an unapproved sync passes with these approvals:\n%s", pr.approvals)
 	if pr.window.opens > 0 {
 		require.NotEmpty(h.t, h.preflights(live, pr.fleet, approved, h.today()), "preflight: a sync passes before its window")
 	}
@@ -262,8 +262,9 @@ func (h *history) getsUnseenMachines(pool string, head fleet) bool {
 	for _, commit := range h.commits {
 		for _, cluster := range managementClusterNames {
 			seen := commit.fleet.machines()[path.Join(cluster, path.Base(pool))].spec
+			repeatsDeletion := next == machineSpec{} && seen.kustomization != 0 // A move was approved as a deletion.
 			seen.kustomization = 0
-			if seen == next {
+			if seen == next || repeatsDeletion {
 				return false
 			}
 		}
