@@ -63,7 +63,7 @@ func (p *plane) startArgoComponent(t *testing.T, name string, args ...string) {
 	p.start(t, []string{
 		"ARGOCD_BINARY_NAME=argocd-" + name, "ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "ARGOCD_SYNC_WAVE_DELAY=0",
 		"KUBECONFIG=" + p.lag.kubeconfig,
-		"PATH=" + scripts + ":" + filepath.Dir(tool(t, "helm", "helm")) + ":" + os.Getenv("PATH"),
+		"PATH=" + strings.Join([]string{scripts, filepath.Dir(tool(t, "helm", "helm")), filepath.Dir(realtest.Kustomize(t)), os.Getenv("PATH")}, ":"),
 	}, tool(t, "argocd", "argocd"), append(args, "--loglevel=warn")...)
 }
 
