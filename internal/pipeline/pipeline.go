@@ -190,7 +190,7 @@ func (s *Side) Snapshot() *model.Snapshot {
 
 // isProblem is false for a gap that the user excluded, or that leaves the applied output usable.
 func isProblem(u *render.Unit, gap render.Gap) bool {
-	outputIsUsable := gap.Cause == render.MattersIfChanged && !u.NotApplied
+	outputIsUsable := gap.LeavesOutputUsable() && !u.NotApplied
 	return !gap.Excluded && !outputIsUsable
 }
 

@@ -94,7 +94,7 @@ func (p *partition) maySupply(o *apply.Outcome, scope target.Key) bool {
 }
 
 func isAppliedByController(o *apply.Outcome) bool {
-	return slices.ContainsFunc(o.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.Definition != nil })
+	return slices.ContainsFunc(o.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.IsControllerManaged() })
 }
 
 func nearestCopyAbove(copies objectCopies, scope target.Key) *apply.Outcome {

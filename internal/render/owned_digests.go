@@ -21,7 +21,7 @@ import (
 func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) []string {
 	// A gap in a unit that was rendered reads no further files, unless it says so. Neither does a gap that
 	// is only a document without a name.
-	unitWasRendered := gap.Cause == MattersIfChanged
+	unitWasRendered := gap.LeavesOutputUsable()
 	hasKnownInputs := unitWasRendered && !gap.MayRead.FilesAlwaysCount
 	if hasKnownInputs || gap.Cause == NamelessObject {
 		return nil

@@ -159,7 +159,7 @@ func (out *Output) summary() *summary {
 	}
 	var objects []summaryEntry
 	for _, gap := range out.Gaps {
-		if gap.Cause != MattersIfChanged { // The output is incomplete.
+		if !gap.LeavesOutputUsable() { // The output is incomplete.
 			return nil
 		}
 		if IsUntracedAddOn(gap) {

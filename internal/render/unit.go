@@ -144,7 +144,7 @@ func Plain(objects []*model.Object) *Unit {
 
 // Rendered reports whether the unit has all its objects, as far as they can be known.
 func (u *Unit) Rendered() bool {
-	leavesOutputIncomplete := func(g Gap) bool { return g.Cause != MattersIfChanged }
+	leavesOutputIncomplete := func(g Gap) bool { return !g.LeavesOutputUsable() }
 	return !u.Pending && !slices.ContainsFunc(u.Gaps, leavesOutputIncomplete)
 }
 

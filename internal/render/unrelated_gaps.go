@@ -112,7 +112,7 @@ func (n *node) isSeparatePart(gap *Gap) bool {
 // addUnrelatedAdvice proposes the flag for the missing part if possible, since the rest of the unit may
 // have pools. Otherwise it proposes it for the whole unit.
 func (gap *Gap) addUnrelatedAdvice(u *Unit) {
-	partIsMissing := gap.Cause != MattersIfChanged // otherwise it is rendered, with some unreadable input
+	partIsMissing := !gap.LeavesOutputUsable() // otherwise it is rendered, with some unreadable input
 	restIsRendered := gap.kustomize.omitted || len(u.Objects) > 0
 	if gap.Name != "" && partIsMissing && restIsRendered {
 		gap.Advice.proposeUnrelated("unrendered part")

@@ -151,7 +151,7 @@ func objectWithoutOverrides() *model.Object { return new(model.Object) }
 
 // hasController reports whether a unit, which may be nil, has a definition such as a Kustomization or
 // an Application. Any other unit is a set of files that somebody applies in an unknown way.
-func hasController(u *target.Unit) bool { return u != nil && u.Definition != nil }
+func hasController(u *target.Unit) bool { return u != nil && u.IsControllerManaged() }
 
 // definedBy reports whether a unit, which may be nil, has a definition of a kind.
 func definedBy(u *target.Unit, gk model.GroupKind) bool {

@@ -226,10 +226,13 @@ func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Ent
 		}
 		byPair[pair].OnlyFor = append(byPair[pair].OnlyFor, u.Reference)
 	}
-	for _, u := range p.users().beginning[e.Reference] {
+	beginning := p.users().beginning[e.Reference]
+	if len(e.RenderedInBase) == 0 {
+		beginning = nil // Each definition of a new name has a pair already, which is judged for all its users.
+	}
+	for _, u := range beginning {
 		for _, head := range p.users().candidates(e.RenderedInHead, u.folderInHead) {
-			isJudgedAsNew := len(e.RenderedInBase) == 0
-			if u.mayRead(e) && !isJudgedAsNew && !p.haveEqualContent(first.head, head) {
+			if u.mayRead(e) && !p.haveEqualContent(first.head, head) {
 				add(definitionPair{first.base, head}, u)
 			}
 		}

@@ -149,7 +149,7 @@ func mayStayInCluster(head, base DeliveredObject) bool {
 }
 
 // hasController reports whether a Flux or Argo CD object applies the object. Otherwise it is in a plain file.
-func hasController(object DeliveredObject) bool { return object.Unit.Definition != nil }
+func hasController(object DeliveredObject) bool { return object.Unit.IsControllerManaged() }
 
 // dropUnselectedCopies ignores the plain files outside of --filename that repeat a selected object. If only
 // the head selects the object, such a file in the base remains as its old version.

@@ -46,7 +46,7 @@ func GapMayHavePools(u *render.Unit, gap render.Gap) bool {
 		return false // it has only known objects, such as ConfigMaps, or reaches no cluster
 	case render.OnlyFields:
 		// The fields of generated Applications decide what those deploy.
-		outputIsUsable := gap.Cause == render.MattersIfChanged
+		outputIsUsable := gap.LeavesOutputUsable()
 		return !outputIsUsable || u.Kind == manifest.ApplicationSet.Kind
 	case render.AnyObjects:
 	}

@@ -47,7 +47,7 @@ func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 
 // exampleFiles lists the files that set a value of the chart, those in its folder first.
 func (sc standalone) exampleFiles(g *render.Graph, c *Chart) []string {
-	elsewhere := lists.Filter(g.Tree.Files("."), examplePath.MatchString)
+	elsewhere := lists.Filter(g.Tree.Files("."), IsExample)
 
 	var found []string
 	for _, name := range lists.Distinct(slices.Concat(g.Tree.Files(sc.dir), elsewhere, g.LooseValues())) {

@@ -78,7 +78,7 @@ func (sc standalone) candidateFiles(g *render.Graph, c *Chart) []string {
 		return discover.MayBeExtraValues(g.Tree, name) && revision.Within(name, sc.dir)
 	})
 	return lists.Filter(lists.SortedUnique(slices.Concat(inside, g.LooseValues(), dotFiles(g))), func(name string) bool {
-		return discover.IsManifest(name) && g.Other.IsFile(name) && !g.Ignored(name) && !examplePath.MatchString(name)
+		return discover.IsManifest(name) && g.Other.IsFile(name) && !g.Ignored(name) && !IsExample(name)
 	})
 }
 

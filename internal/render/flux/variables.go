@@ -148,7 +148,7 @@ func (p *postBuild) step(g *render.Graph) render.Step {
 // variable, so an edit of a variable must change the digest of the gap.
 func (p *postBuild) addToDigestsOf(gaps []render.Gap) {
 	for i, gap := range gaps {
-		outputIsMissing := gap.Cause != render.MattersIfChanged
+		outputIsMissing := !gap.LeavesOutputUsable()
 		hasOwnDigest := gap.Digests.Inputs != "" // otherwise it gets the Kustomization's, which covers the variables
 		if outputIsMissing && hasOwnDigest {
 			gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, p.storedForm())

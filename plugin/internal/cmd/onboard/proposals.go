@@ -54,7 +54,7 @@ var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 // Kustomization or the like. The narrowest comes first: the name of the missing chart, then the names of
 // u itself. It returns none if the setting would not help, or if u may create machines.
 func unrelatedGlobs(u *render.Unit, missing render.Gap) []string {
-	outputIsUsable := missing.Cause == render.MattersIfChanged
+	outputIsUsable := missing.LeavesOutputUsable()
 	if outputIsUsable || !missing.Advice.MayBeUnrelated || isMissingFile(missing) || mayCreateMachines(u, missing) {
 		return nil
 	}

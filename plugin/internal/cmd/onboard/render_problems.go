@@ -42,7 +42,7 @@ func actionableProblems(u *render.Unit) []render.Gap {
 	for _, problem := range u.Gaps {
 		switch {
 		case problem.Excluded: // The user has exempted it.
-		case problem.Cause == render.MattersIfChanged && !u.NotApplied: // The unit is applied, and usable until that part changes.
+		case problem.LeavesOutputUsable() && !u.NotApplied: // The unit is applied, and usable until that part changes.
 		case errors.Is(problem.Err, fetch.ErrDisabled):
 			downloads = append(downloads, problem)
 		default:

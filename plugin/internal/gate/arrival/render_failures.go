@@ -39,7 +39,7 @@ func mayOmitObjects(failure evaluate.Gap) bool {
 	if failure.Excluded { // The user ignores it.
 		return false
 	}
-	if failure.Cause == render.MattersIfChanged {
+	if failure.LeavesOutputUsable() {
 		return false // Rendering gave usable output. It only could not tell what an edit of one input would do.
 	}
 	return failure.Extent == render.AnyObjects
