@@ -53,6 +53,8 @@ type Output struct {
 	hasFiles bool
 	// mayHaveFirstLines is true if a leading comment such as #cloud-config would count in one of the documents.
 	mayHaveFirstLines bool
+	// omitsScripts is true if scripts with a secret were left out, for a pin that does not cover them.
+	omitsScripts bool
 	// incomparableFiles names the files that are not fully compared, each with the reason.
 	incomparableFiles []string
 }
@@ -77,7 +79,11 @@ func (c Case) Merge(o Options) Output {
 			out.Unequal = append(out.Unequal, copies[0].Label)
 			continue
 		}
-		out.Documents = append(out.Documents, mergeCopies(copies))
+		merged := mergeCopies(copies)
+		if c.isTextOfFile(merged) {
+			merged = merged.withoutScripts() // The script is compared as a file.
+		}
+		out.Documents = append(out.Documents, merged)
 		// Kubernetes objects lose their comments, but documents that are embedded in them do not.
 		if copies[0].Object == nil || o.OpenEmbedded {
 			out.mayHaveFirstLines = true
@@ -88,4 +94,13 @@ func (c Case) Merge(o Options) Output {
 	slices.Sort(out.Unequal)
 	slices.SortFunc(out.Documents, func(a, b Content) int { return cmp.Compare(a.identity, b.identity) })
 	return out
+}
+
+// isTextOfFile reports whether a document is one of c.Files once more. A script such as join.sh is also valid
+// YAML, with one string as its whole content.
+func (c Case) isTextOfFile(doc Content) bool {
+	return doc.root.IsScalar() && len(c.Files) > 0 && slices.ContainsFunc(c.Files[0], func(f File) bool {
+		parsed, err := ParseRender("", f.Data)
+		return err == nil && len(parsed) == 1 && parsed[0].Root.IsScalar() && parsed[0].Root.Written() == doc.root.Written()
+	})
 }

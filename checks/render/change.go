@@ -131,6 +131,9 @@ func (c *Change) setValues(before, after *Entry) {
 	if mustHide(before) || mustHide(after) {
 		c.hideValues()
 	}
+	if after != nil && after.Document { // Its value was dropped, so hideValues cannot recognize it.
+		c.embedded = masking.MarkEmbedded(true)
+	}
 }
 
 // hideValues removes From and To, and records whether either was an embedded document.

@@ -7,7 +7,8 @@
 //
 // A case is one set of inputs. It is rendered once for each bundle (set of secret values), and the
 // values on which those renders disagree are taken to be secrets. Case.Merge leaves them out,
-// Digest computes the fingerprint, and Comparison.Verdict decides.
+// NewSide computes the fingerprint, and Comparison.Verdict decides. Of a script that contains a secret,
+// only the words that differ are left out, also if the script is encoded.
 //
 // A Comparison has up to three sides, each with a version and a fingerprint: the head is the new
 // output, the base is the output before the change, and the pin is what a RenderPin file recorded. A pin

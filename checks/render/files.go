@@ -55,16 +55,31 @@ func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 	doc, isJSON := mergeJSON(contents, o)
 	fullyCompared = true
 	if !isJSON {
-		var text string
-		text, fullyCompared = mergeText(contents)
-		// The secrets of a script cannot be identified, so its text is never shown.
-		doc = Content{Entries: []Entry{{Kind: String, Value: text, Masked: true}}}
+		doc, fullyCompared = mergeTextFile(contents)
 	}
 
 	doc.isFile = true
 	doc.Label = "file " + copies[0].Name
 	doc.identity = doc.Label
 	return doc, fullyCompared
+}
+
+// mergeTextFile merges the copies of a script. mergeText is enough, and agrees with all stored pins, unless it
+// leaves out a URL or encoded text together with the secret in it.
+func mergeTextFile(contents [][]byte) (doc Content, fullyCompared bool) {
+	text, fullyCompared := mergeText(contents)
+	// The secrets of a script cannot be identified, so its text is never shown.
+	doc = Content{Entries: []Entry{{Kind: String, Value: text, Masked: true}}}
+
+	copies := lists.Map(contents, func(data []byte) string { return string(data) })
+	if allEqual(copies) || !all(copies, utf8.ValidString) {
+		return doc, fullyCompared
+	}
+	shared := textMerger{}.mergeScript(copies)
+	if shared.looksInsideWord {
+		return doc.withScriptAt("", shared), true // A note about scripts says what is left out.
+	}
+	return doc, fullyCompared && !shared.incomplete
 }
 
 func unpacked(data []byte) []byte {

@@ -37,6 +37,7 @@ func (s *Side) withoutFirstLines() *Side {
 	}
 	outputs := slices.Clone(s.Outputs)
 	for i := range outputs {
+		outputs[i].mayHaveFirstLines = false
 		outputs[i].Documents = lists.Map(outputs[i].Documents, func(doc Content) Content {
 			doc.Entries = slices.DeleteFunc(slices.Clone(doc.Entries), Entry.isFirstLine)
 			return doc
@@ -50,8 +51,3 @@ func (s *Side) hasFirstLines() bool {
 }
 
 func (c Content) hasFirstLine() bool { return slices.ContainsFunc(c.Entries, Entry.isFirstLine) }
-
-// onlyFirstLinesDiffer reports whether base and head differ in nothing but first lines.
-func (c *Comparison) onlyFirstLinesDiffer() bool {
-	return c.Base.withoutFirstLines().sameFingerprint(c.HeadAgainst(c.Base).withoutFirstLines())
-}

@@ -18,13 +18,17 @@ type Entry struct {
 	// Value is the canonical text of a scalar, "" for maps and lists.
 	Value string
 	// Secret is true if the value differs between two renders that were given different secrets. Value is
-	// then dropped, so it is neither compared nor shown. Flatten leaves this and the next two fields false.
+	// then dropped, so it is never shown. Flatten leaves this and the next two fields false.
 	Secret bool
-	// Document is true if such a secret value was a whole embedded document. Edits of its other parts
-	// then go unnoticed.
+	// Document is true if such a secret value was a whole embedded document.
 	Document bool
 	// Masked is true if the value is compared, but must not be shown.
 	Masked bool
+
+	// script is set if a secret string has other text too, which is compared.
+	script *script
+	// unopened is the original string, if Options.OpenEmbedded has opened a script that happens to be valid YAML.
+	unopened string
 }
 
 // Options control which parts of a document are compared and shown.
@@ -86,7 +90,11 @@ func (f *flattener) scalar(path string, v model.Value, depth int) {
 	kind, value := canonicalScalar(v)
 	if kind == String && f.options.OpenEmbedded && depth < maxEmbeddingDepth {
 		if inner := decodeEmbedded(value); inner != nil {
+			root := len(f.entries)
 			f.embedded(path, inner, depth+1)
+			if readsAsCommands(inner) {
+				f.entries[root].unopened = value
+			}
 			return
 		}
 	}

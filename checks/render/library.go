@@ -1,6 +1,10 @@
 package render
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
 
 // Rendered is one case in a renderer's own test: the output for fixed inputs, rendered with several
 // sets of secrets.
@@ -14,18 +18,21 @@ type Rendered struct {
 // secrets. It fails if a bundle is not valid YAML or JSON, repeats a key, or has other documents than
 // the rest of its case.
 //
-// Callers store the result, so for compatibility it leaves out first lines such as #cloud-config. The
-// fingerprint in an error of Verify covers them, and Verify accepts both.
+// Callers store the result, so for compatibility it leaves out first lines such as #cloud-config, and the whole
+// of a script that contains a secret. The fingerprint in an error of Verify covers them, and Verify accepts both.
 func Fingerprint(cases []Rendered) (string, error) {
 	outputs, err := outputsOf(cases, Options{})
 	if err != nil {
 		return "", err
 	}
-	return NewSide(Version{}, nil, outputs).withoutFirstLines().Digests.Fingerprint, nil
+	return NewSide(Version{}, nil, outputs).withoutScripts().withoutFirstLines().Digests.Fingerprint, nil
 }
 
 // Verify compares what the cases render, and the renderer's version, with a pin.
 // It returns nil when both are as pinned; otherwise an error that says what to do.
+//
+// A fingerprint from Fingerprint, or from a release up to v0.18.0, does not cover scripts that contain a secret.
+// To get one that does, without raising the version, pass an empty pin once and copy the values from the error.
 func Verify(pin Pinned, version int64, cases []Rendered) error {
 	outputs, err := outputsOf(cases, Options{})
 	if err != nil {
@@ -34,8 +41,14 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 
 	c := &Comparison{Head: NewSide(Version{Number: version}, nil, outputs), Pinned: &pin, HasPin: true}
 	got := c.Head.Digests.Fingerprint
+	if unchecked := c.entryNames(Entry.isIncompleteScript); len(unchecked) > 0 {
+		got += " (it misses some edits of " + lists.JoinAtMost(unchecked, maxNamedStrings) + ": give each secret there the same dummy value in all bundles)"
+	}
 	switch c.Verdict() {
 	case OK:
+		if version != pin.Version && c.HeadAgainst(pin.Side()).omitsScripts() {
+			return fmt.Errorf("the version changed, and the pin does not cover scripts that contain a secret: pin version %d and fingerprint %s", version, got)
+		}
 		return nil
 	case MissingBump:
 		return fmt.Errorf("the output changed and the version did not: raise it from %d to %d and pin fingerprint %s", version, version+1, got)

@@ -10,7 +10,9 @@ import "strings"
 
 // mergeCopies merges one document of several renders. A path whose value differs, or that only some
 // have, is kept and marked as secret.
-func mergeCopies(copies []Content) Content {
+func mergeCopies(copies []Content) Content { return textMerger{}.mergeCopies(copies) }
+
+func (m textMerger) mergeCopies(copies []Content) Content {
 	out := copies[0]
 	for _, other := range copies[1:] {
 		out.Entries = mergeEntries(out.Entries, other.Entries)
@@ -18,7 +20,7 @@ func mergeCopies(copies []Content) Content {
 	if out.hasVaryingEntry() {
 		out.unequalFields = fieldsOfSomeCopies(copies)
 	}
-	return out
+	return m.withScripts(out, copies)
 }
 
 func mergeEntries(a, b []Entry) []Entry {
@@ -52,7 +54,7 @@ func (e Entry) equals(other Entry) bool {
 	if e.Kind != other.Kind || e.Secret != other.Secret {
 		return false
 	}
-	return e.Value == other.Value
+	return e.Value == other.Value && e.scriptDigest() == other.scriptDigest()
 }
 
 func varyingEntry(e Entry) Entry { return Entry{Path: e.Path, Kind: Varying, Secret: true} }

@@ -21,7 +21,7 @@ var missingBumpRule = model.Rule[*Comparison]{
 }
 
 func checkMissingBump(c *Comparison, out *model.Sink) {
-	noteDroppedDocuments(c, out)
+	noteUncheckedStrings(c, out)
 	noteNewCases(c, out)
 	noteUnequalFields(c, out)
 	noteUnseenChartEdits(c, out)
@@ -37,31 +37,6 @@ func checkMissingBump(c *Comparison, out *model.Sink) {
 		advice += ", and then run " + c.PinCommand
 	}
 	out.Report(withFix(f, advice))
-}
-
-// noteDroppedDocuments adds a not-evaluated note for embedded documents that are left out entirely
-// because they contain a secret. A change in them would otherwise pass unnoticed.
-func noteDroppedDocuments(c *Comparison, out *model.Sink) {
-	var dropped []string
-	for _, o := range c.comparedHead().Outputs {
-		for _, d := range o.Documents {
-			for _, e := range d.Entries {
-				if e.Document { // the value is an embedded document that was dropped as secret
-					dropped = append(dropped, e.Path+" of "+c.withCaseName(o.Case, d.Label))
-				}
-			}
-		}
-	}
-	if len(dropped) > 0 {
-		how := "set spec.openEmbedded: true in the RenderPin, or use --open-embedded"
-		if c.HasPin {
-			how = "run `render-version pin --open-embedded`, which sets spec.openEmbedded in the RenderPin"
-		}
-		out.Skip(model.NotEvaluated{
-			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.JoinAtMost(dropped, maxNamed),
-			How: how,
-		})
-	}
 }
 
 // noteNewCases adds a note for cases (sets of inputs) that the base lacks, since it is unknown whether

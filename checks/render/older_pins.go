@@ -12,12 +12,13 @@ import (
 //
 //   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
 //   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.
+//   - A pin without "scripts: true" may leave out the whole of a script that contains a secret.
 //   - A flag such as --open-embedded changes the head's digests, but cannot change the stored ones.
 //
 // The base is what the head is compared with: an earlier output, or only the digests of a pin.
 
-// HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
-// first lines such as #cloud-config.
+// HeadAgainst returns the head without the parts that base does not cover, as older pins lack files, scripts
+// with a secret, and first lines such as #cloud-config.
 func (c *Comparison) HeadAgainst(base *Side) *Side {
 	return c.partCoveredBy(base, c.headHashedLike(base))
 }
@@ -54,10 +55,13 @@ func (c *Comparison) comparedHead() *Side {
 	return c.Head
 }
 
-// partCoveredBy removes from head the files and first lines that base does not cover. It returns head
-// itself if there are none. A fingerprint that matches with the first lines shows that base covers them.
+// partCoveredBy removes from head the files, scripts and first lines that base does not cover. It returns head
+// itself if there are none. A fingerprint that matches with the scripts or first lines shows that base covers them.
 func (c *Comparison) partCoveredBy(base, head *Side) *Side {
 	head = c.withoutUncoveredFiles(base, head)
+	if base.mayLackScripts && !head.sameFingerprint(base) {
+		head = head.withoutScripts()
+	}
 	if base.mayLackFirstLines && !head.sameFingerprint(base) {
 		return head.withoutFirstLines()
 	}

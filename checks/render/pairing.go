@@ -76,7 +76,7 @@ func (c Content) kindAndName() string {
 }
 
 func (c Content) visibleValue(path string) string {
-	i, found := slices.BinarySearchFunc(c.Entries, path, func(e Entry, path string) int { return strings.Compare(e.Path, path) })
+	i, found := c.indexOf(path)
 	if !found || mustHide(&c.Entries[i]) {
 		return ""
 	}

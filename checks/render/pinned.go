@@ -22,6 +22,8 @@ type Pinned struct {
 	coversAllFiles bool
 	// coversFirstLines is true if first lines such as #cloud-config are pinned too.
 	coversFirstLines bool
+	// coversScripts is true if the other text of a string with a secret is pinned too.
+	coversScripts bool
 }
 
 // Side returns the pinned state as a side that has digests but no outputs.
@@ -29,6 +31,7 @@ func (p Pinned) Side() *Side {
 	return &Side{
 		Version: Version{Number: p.Version, Semantic: p.SemanticVersion},
 		Digests: Digests{p.Fingerprint, p.Documents}, coversOnlyManifests: !p.coversAllFiles, mayLackFirstLines: !p.coversFirstLines,
+		mayLackScripts: !p.coversScripts,
 	}
 }
 
@@ -38,6 +41,8 @@ func (s *Side) Pinned() Pinned {
 		Version: s.Version.Number, SemanticVersion: s.Version.Semantic, Fingerprint: s.Digests.Fingerprint, Documents: s.Digests.Documents,
 		coversAllFiles:   slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
 		coversFirstLines: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.mayHaveFirstLines }),
+		// A token counts too, since an edit can put a command around it.
+		coversScripts: !s.omitsScripts() && slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasEntry(Entry.isSecretString) }),
 	}
 }
 
@@ -47,6 +52,7 @@ type storedPinned struct {
 	Fingerprint string                       `yaml:"fingerprint"`
 	AllFiles    bool                         `yaml:"allFiles,omitempty"`
 	FirstLines  bool                         `yaml:"firstLines,omitempty"`
+	Scripts     bool                         `yaml:"scripts,omitempty"`
 	Documents   map[string]map[string]string `yaml:"documents,omitempty"`
 	Unbumped    string                       `yaml:"unbumped,omitempty"`
 }
@@ -58,6 +64,7 @@ func (p Pinned) MarshalYAML() (any, error) {
 		Fingerprint: p.Fingerprint,
 		AllFiles:    p.coversAllFiles,
 		FirstLines:  p.coversFirstLines,
+		Scripts:     p.coversScripts,
 		Documents:   p.Documents,
 		Unbumped:    p.Unbumped,
 	}, nil
@@ -69,7 +76,10 @@ func (p *Pinned) UnmarshalYAML(decode func(any) error) error {
 	if err := decode(&stored); err != nil {
 		return err
 	}
-	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, coversAllFiles: stored.AllFiles, coversFirstLines: stored.FirstLines}
+	*p = Pinned{
+		Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped,
+		coversAllFiles: stored.AllFiles, coversFirstLines: stored.FirstLines, coversScripts: stored.Scripts,
+	}
 
 	// Decoding would cut a version such as 1.10 down to the integer 1.
 	if stored.Version.ShortTag() != "!!float" && stored.Version.Decode(&p.Version) == nil {

@@ -26,6 +26,8 @@ type Side struct {
 	// mayLackFirstLines is set for a pin without "firstLines: true", whose hashes may omit a leading
 	// comment such as #cloud-config.
 	mayLackFirstLines bool
+	// mayLackScripts is set for a pin without "scripts: true", whose hashes may omit each string with a secret.
+	mayLackScripts bool
 }
 
 // hasOnlyDigests reports whether the side was read from a pin, so that its output is not available.
@@ -33,9 +35,9 @@ func (s *Side) hasOnlyDigests() bool { return s.Outputs == nil }
 
 // NewSide returns a Side with the digests of outputs.
 func NewSide(v Version, versionErr error, outputs []Output) *Side {
-	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: Digest(outputs)}
+	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: digestWithScripts(outputs)}
 	if rest, found := withoutChartLabel(outputs); found {
-		s.fingerprintWithoutChartLabel = Digest(rest).Fingerprint
+		s.fingerprintWithoutChartLabel = digestWithScripts(rest).Fingerprint
 	}
 	return s
 }

@@ -146,9 +146,16 @@ func (c *Comparison) pinAcceptsWithoutBump() bool {
 		return false
 	}
 
-	// Older pins do not record first lines such as #cloud-config. If nothing else changes, such a pin still
-	// matches, although the user has never accepted this change.
-	return c.Pinned.coversFirstLines || !c.onlyFirstLinesDiffer()
+	// Older pins do not record scripts with a secret, or first lines such as #cloud-config. If nothing else
+	// changes, such a pin still matches, although the user has never accepted this change.
+	base, head := c.Base, c.HeadAgainst(c.Base)
+	if !c.Pinned.coversScripts {
+		base, head = base.withoutScripts(), head.withoutScripts()
+	}
+	if !c.Pinned.coversFirstLines {
+		base, head = base.withoutFirstLines(), head.withoutFirstLines()
+	}
+	return !base.sameFingerprint(head)
 }
 
 // Skipped returns how many version numbers were skipped. It returns 0 if the output is unchanged, which

@@ -137,7 +137,7 @@ func TestParsePinIsStrict(t *testing.T) {
 	}
 }
 
-// TestDroppedDocuments: a document that drops out whole for the secret in it is told,
+// TestDroppedDocuments: a document that an older pin drops whole for the secret in it is told,
 // a secret alone is not, and nothing is left to tell where documents are opened.
 func TestDroppedDocuments(t *testing.T) {
 	for _, c := range []struct {
@@ -158,7 +158,9 @@ func TestDroppedDocuments(t *testing.T) {
 				renders = append(renders, r)
 			}
 			head := NewSide(Version{Number: 7}, nil, []Output{Case{Renders: renders}.Merge(Options{OpenEmbedded: c.open})})
-			require.Len(t, model.Run(Rules(), &Comparison{Head: head, Base: head}).NotEvaluated, c.told)
+			older := &Pinned{Version: 7, Fingerprint: Digest(head.Outputs).Fingerprint}
+			require.Len(t, model.Run(Rules(), &Comparison{Head: head, Pinned: older}).NotEvaluated, c.told)
+			require.Empty(t, model.Run(Rules(), &Comparison{Head: head, Base: head}).NotEvaluated)
 		})
 	}
 }

@@ -24,7 +24,11 @@ func rehashedIfUnchanged(ctx context.Context, base *render.Side, basePin, headPi
 	}
 
 	head, err := reader.PinnedSide(ctx, headPin.Name, headPin.withOptionsOf(basePin))
-	if err != nil || head.Digests.Fingerprint != base.Digests.Fingerprint {
+	if err != nil {
+		return base
+	}
+	// The digests of an older pin do not cover all of the output.
+	if covered := (&render.Comparison{Head: head}).HeadAgainst(base); covered.Digests.Fingerprint != base.Digests.Fingerprint {
 		return base
 	}
 

@@ -23,13 +23,14 @@ func (r Reader) AcceptLineEndsOnDisk(ctx context.Context, name string, pin *rend
 		return
 	}
 
-	current := committed.Pinned()
 	if AgainstPin(name, pin, onDisk).Verdict() == render.OK {
+		// The new digests cover no more than the stored ones, so that the report still says what is not checked.
+		current := AgainstPin(name, pin, committed).HeadAgainst(pin.Pinned.Side()).Pinned()
 		current.Unbumped = pin.Pinned.Unbumped
 		c.Pinned = &current
 	}
 	baseIsStored := c.Base != nil && c.Base.Outputs == nil
 	if baseIsStored && (&render.Comparison{Head: onDisk, Base: c.Base}).Verdict() == render.OK {
-		c.Base = current.Side()
+		c.Base = committed.Pinned().Side()
 	}
 }

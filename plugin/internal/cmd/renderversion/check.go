@@ -61,6 +61,9 @@ func newRenderCheckCommand(sh *cli.Shared) *cobra.Command {
 current version and output with the version and digests in the pin file, which "render-version init"
 creates.
 
+The command renders a Helm chart itself, but it does not run any other renderer. If the pin file
+names rendered files, generate them again before each check.
+
 Digests cannot show which fields changed. To see the changed fields, also compare with an earlier
 state of the repository, using --base-ref or --base.`,
 		Example: `  # does the output still match the pin file?

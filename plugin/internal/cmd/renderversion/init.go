@@ -51,7 +51,8 @@ certificates.
 If a program other than Helm generates your node configuration, run that program twice. Change only
 the secrets, such as tokens and passwords, between the two runs. Pass the two resulting files or
 folders as arguments. The command treats the fields that differ as secrets and ignores them, so that
-a new token does not count as changed output.`,
+a new token does not count as changed output. In a script, it ignores only the words that differ.
+Generate the files again before each "render-version check", which does not run your program.`,
 		Example: `  # create the pin file for a Helm chart
   kubectl rollout-pin render-version init --chart charts/node-pool
 

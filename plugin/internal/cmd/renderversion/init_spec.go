@@ -38,6 +38,9 @@ func (o *renderInitOptions) pinText() ([]byte, error) {
 	}
 	text := bytes.NewBufferString("# Check with `kubectl rollout-pin render-version check`. When the output changes,\n" +
 		"# raise the version and run `kubectl rollout-pin render-version pin`.\n")
+	if spec.Chart == nil {
+		text.WriteString("# Generate the rendered files again before each `check` or `pin`, which only read them.\n")
+	}
 	encoder := yaml.NewEncoder(text)
 	encoder.SetIndent(2)
 	err = encoder.Encode(render.Pin{APIVersion: render.PinAPIVersion, Kind: render.PinKind, Metadata: render.PinMeta{Name: filepath.Base(folder)}, Spec: spec})

@@ -19,7 +19,11 @@ reach the running machines.
 
 Start with "render-version init", which records the current version and digests of the output in a
 pin file, renderpin.yaml. From then on, run "render-version check" in CI. The pin file has nothing
-to do with worker version pins.`,
+to do with worker version pins.
+
+Unless the output is that of a Helm chart, generate the rendered files again before each check. A
+renderer that is written in Go can instead call render.Verify, from the package checks/render, in a
+unit test.`,
 		Example: `  # create the pin file for a chart
   kubectl rollout-pin render-version init --chart charts/node-pool
 

@@ -558,8 +558,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:    "embedded",
-		Title: "A document that is embedded in a field contains a secret, so changes to that document are not detected",
-		Fix:   "Set spec.openEmbedded in the RenderPin, or use --open-embedded.",
+		Title: "A script or an embedded document contains a secret, and some changes to it are not detected",
+		Fix:   "If an earlier release wrote the RenderPin, run `render-version pin`. Otherwise use --open-embedded for a document, or give the secret the same dummy value in all renders.",
 	},
 	{
 		ID:       "unequal-fields",
