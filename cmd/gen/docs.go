@@ -6,31 +6,64 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// writeRulePages writes a page for each rule below dir, and deletes the pages of removed rules.
-func writeRulePages(dir string) error {
-	pages, err := rulePages()
+// writeDocs writes all generated pages of the manual, and the generated tables of the other pages.
+func writeDocs() error {
+	if err := writeRulePages(); err != nil {
+		return err
+	}
+	if err := writePages(provider.Pages(), "providers"); err != nil {
+		return err
+	}
+	if err := writeIfChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
+		return err
+	}
+	if err := writeTables(); err != nil {
+		return err
+	}
+
+	outputs, err := jsonOutputs()
 	if err != nil {
 		return err
 	}
+	pages, err := referencePages(outputs)
+	if err != nil {
+		return err
+	}
+	return writePages(pages, "reference")
+}
+
+func writeRulePages() error {
+	byRule, err := rulePages()
+	if err != nil {
+		return err
+	}
+	pages := map[string][]byte{}
+	for name, text := range byRule {
+		pages["rules/"+name] = text
+	}
+	return writePages(pages, "rules")
+}
+
+// writePages writes pages, whose keys are paths below docs. It deletes every other page in the given
+// folder of docs, such as that of a removed rule.
+func writePages(pages map[string][]byte, folder string) error {
 	for name, text := range pages {
-		if err := writeIfChanged(filepath.Join(dir, filepath.FromSlash(name)), text); err != nil {
+		if err := writeIfChanged(filepath.Join("docs", filepath.FromSlash(name)), text); err != nil {
 			return err
 		}
 	}
-	return filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".md") {
+	return fs.WalkDir(os.DirFS("docs"), folder, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || !strings.HasSuffix(name, ".md") {
 			return err
 		}
-		name, err := filepath.Rel(dir, path)
-		if err != nil {
-			return err
-		}
-		if _, ok := pages[filepath.ToSlash(name)]; ok {
+		if _, ok := pages[name]; ok {
 			return nil
 		}
-		return os.Remove(path)
+		return os.Remove(filepath.Join("docs", filepath.FromSlash(name)))
 	})
 }
 

@@ -13,8 +13,6 @@ package main
 import (
 	"fmt"
 	"os"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 func main() {
@@ -30,29 +28,9 @@ func run(args []string) error {
 	}
 	switch args[0] {
 	case "docs":
-		if err := writeRulePages("docs/rules"); err != nil {
-			return err
-		}
-		if err := writeIfChanged("docs/providers.md", provider.Markdown()); err != nil {
-			return err
-		}
-		if err := writeIfChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
-			return err
-		}
-		if err := writeTables(); err != nil {
-			return err
-		}
-		outputs, err := jsonOutputs()
-		if err != nil {
-			return err
-		}
-		page, err := referencePage(outputs)
-		if err != nil {
-			return err
-		}
-		return writeIfChanged("docs/reference.md", page)
+		return writeDocs()
 	case "rules":
-		return writeRulePages("docs/rules")
+		return writeRulePages()
 	case "tables":
 		return writeTables()
 	case "rbac":

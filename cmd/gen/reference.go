@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"regexp"
 	"slices"
@@ -12,43 +14,88 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-// lookupTableFiles are the handwritten sections of the reference, which list formats and limits.
-var lookupTableFiles = []string{"cmd/gen/tables/checks.md", "cmd/gen/tables/delivery.md"}
+// The page of a command is generated, except for the text between these comments.
+const (
+	handwrittenStart = "<!-- Handwritten sections start here. `make generate` writes the rest of this page. -->\n"
+	handwrittenEnd   = "<!-- Handwritten sections end here. -->\n"
+)
 
-func referencePage(outputs []jsonOutput) ([]byte, error) {
-	var b bytes.Buffer
-	b.WriteString("# Reference\n\nThis page lists every command with its flags, then formats and limits, and then the fields of the JSON output. `make generate` writes it from the commands and from `cmd/gen/tables`.\n\n## Commands\n")
+const (
+	indexIntroduction = "# Commands\n\nEach command has a page with its subcommands, its flags and the fields of its JSON output.\n\n" +
+		"<!-- `make generate` writes this page from the commands. -->\n\n| Command | Purpose |\n|---|---|\n"
+	flagsIntroduction = "\n## Flags\n\nYou can repeat a flag of the type `stringArray` or `strings`. The latter also takes several values separated by commas.\n\n" +
+		"Every command has these flags:\n\n"
+	jsonSection = "\n## JSON\n\nThe page of a command lists the fields that it prints with `-o json` or `-o yaml`. " +
+		"In a field's path, `[]` stands for each element of a list, and `*` stands for any key of a map.\n" +
+		"The type \"like `x`\" means an object with the same fields as `x`. A field without a value may be omitted or null.\n"
+)
+
+// referencePages returns a page for each command, and their index. The keys are paths below docs.
+func referencePages(outputs []jsonOutput) (map[string][]byte, error) {
 	root := plugin.NewRootCommand("kubectl rollout-pin", genericiooptions.IOStreams{})
-	fmt.Fprintf(&b, "\nYou can repeat a flag of the type `stringArray` or `strings`. The latter also takes several values separated by commas.\n\nEvery command has these flags:\n\n%s", flagTable(root.PersistentFlags(), nil))
 	check, _, _ := root.Find([]string{"check"})
-	for _, cmd := range root.Commands() {
-		writeCommandSections(&b, cmd, check)
-	}
-	for _, file := range lookupTableFiles {
-		sections, err := os.ReadFile(file)
+	jsonByCommand := jsonSections(outputs)
+
+	pages := map[string][]byte{}
+	index := bytes.NewBufferString(indexIntroduction)
+	for _, cmd := range documentedSubcommands(root) {
+		name := "reference/" + cmd.Name() + ".md"
+		handwritten, err := handwrittenSections("docs/" + name)
 		if err != nil {
 			return nil, err
 		}
-		fmt.Fprintf(&b, "\n%s", sections)
+
+		var page bytes.Buffer
+		writeCommandSections(&page, cmd, check)
+		page.WriteString("\n" + handwrittenStart + handwritten + handwrittenEnd + jsonByCommand[cmd.Name()])
+		pages[name] = page.Bytes()
+		index.WriteString(tableRow([]string{"[" + cmd.Name() + "](" + name + ")", cmd.Short}))
 	}
-	writeJSONTables(&b, outputs)
-	return b.Bytes(), nil
+
+	index.WriteString(flagsIntroduction + flagTable(root.PersistentFlags(), nil) + jsonSection)
+	pages["reference.md"] = index.Bytes()
+	return pages, nil
+}
+
+func documentedSubcommands(parent *cobra.Command) []*cobra.Command {
+	return lists.Filter(parent.Commands(), func(cmd *cobra.Command) bool { return cmd.IsAvailableCommand() && cmd.Name() != "completion" })
+}
+
+// handwrittenSections returns the text to keep when the page of a command is written again.
+func handwrittenSections(file string) (string, error) {
+	page, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+
+	_, rest, hasStart := strings.Cut(string(page), handwrittenStart)
+	sections, _, hasEnd := strings.Cut(rest, handwrittenEnd)
+	if !hasStart || !hasEnd {
+		return "", fmt.Errorf("%s: put the handwritten sections between the lines %q and %q", file, handwrittenStart, handwrittenEnd)
+	}
+	return sections, nil
 }
 
 // writeCommandSections documents cmd and its subcommands. For flags that `check` has too, it refers to
 // that command.
 func writeCommandSections(b *bytes.Buffer, cmd, check *cobra.Command) {
-	if !cmd.IsAvailableCommand() || cmd.Name() == "completion" {
-		return
+	heading, flagsHeading := "# ", "\n## Flags\n"
+	if isSubcommand := cmd.Parent().HasParent(); isSubcommand {
+		heading, flagsHeading = "\n## ", ""
 	}
+
 	text := cmd.Long
 	if text == "" {
 		text = cmd.Short + "."
 	}
-	fmt.Fprintf(b, "\n### %s\n\n%s\n\n```text\n%s\n```\n", strings.TrimPrefix(cmd.CommandPath(), "kubectl rollout-pin "), descriptionMarkdown(text), cmd.UseLine())
+	fmt.Fprintf(b, "%s%s\n\n%s\n\n```text\n%s\n```\n", heading, commandName(cmd), descriptionMarkdown(text), cmd.UseLine())
 	if cmd.Example != "" {
 		fmt.Fprintf(b, "\n```text\n%s\n```\n", cmd.Example)
 	}
@@ -57,11 +104,15 @@ func writeCommandSections(b *bytes.Buffer, cmd, check *cobra.Command) {
 		if cmd != check {
 			checkFlags = check.LocalNonPersistentFlags()
 		}
-		b.WriteString("\n" + flagTable(flags, checkFlags))
+		b.WriteString(flagsHeading + "\n" + flagTable(flags, checkFlags))
 	}
-	for _, c := range cmd.Commands() {
-		writeCommandSections(b, c, check)
+	for _, subcommand := range documentedSubcommands(cmd) {
+		writeCommandSections(b, subcommand, check)
 	}
+}
+
+func commandName(cmd *cobra.Command) string {
+	return strings.TrimPrefix(cmd.CommandPath(), "kubectl rollout-pin ")
 }
 
 // helpListEntry matches a line of a list in a command's help: an indented name and its description.
@@ -97,7 +148,7 @@ func flagTable(flags, checkFlags *pflag.FlagSet) string {
 		paragraphs = append(paragraphs, "| Flag | Description |\n|---|---|\n"+strings.Join(rows, ""))
 	}
 	if len(shared) > 0 {
-		paragraphs = append(paragraphs, "These flags have the same meaning as for [check](#check): "+strings.Join(shared, ", ")+".\n")
+		paragraphs = append(paragraphs, "These flags have the same meaning as for [check](check.md#flags): "+strings.Join(shared, ", ")+".\n")
 	}
 	return strings.Join(paragraphs, "\n")
 }

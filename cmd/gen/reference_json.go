@@ -30,7 +30,7 @@ func jsonOutputs() ([]jsonOutput, error) {
 		{"wait", "`wait` prints one JSON object on each line. `explain --watch` prints objects with the same fields.", []string{"wait"}, source.shapeEncodedInFile("plugin/internal/cmd/feed/feed.go")},
 		{"lint", "", []string{"lint"}, source.shapeOfReport("Lint")},
 		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, source.shapeOfReport("Render")},
-		{"report merge", "If you merge reports from `explain --shard`, the result has [the fields of `explain`](#json-of-explain) instead of the fields below.", []string{"report merge"}, source.shapeOfReport("Merged")},
+		{"report merge", "If you merge reports from `explain --shard`, the result has [the fields of `explain`](explain.md#json-of-explain) instead of the fields below.", []string{"report merge"}, source.shapeOfReport("Merged")},
 		encodedInFile("init", "onboard/command.go"),
 		encodedInFile("admission test", "admission/try.go"),
 		encodedInFile("config print", "config/config.go"),
@@ -54,19 +54,28 @@ type jsonTables struct {
 // tableLocation is a section of the reference and a field path within it.
 type tableLocation struct{ title, path string }
 
-func writeJSONTables(b *bytes.Buffer, outputs []jsonOutput) {
-	b.WriteString("\n## JSON\n\nThese tables list the fields that each command prints with `-o json` or `-o yaml`. In a field's path, `[]` stands for each element of a list, and `*` stands for any key of a map.\nThe type \"like `x`\" means an object with the same fields as `x`. A field without a value may be omitted or null.\n")
-	tables := jsonTables{Buffer: b, describedAt: map[*shape]tableLocation{}}
+// jsonSections returns the sections on JSON for the page of each command, by the command's name.
+func jsonSections(outputs []jsonOutput) map[string]string {
+	sections := map[string]string{}
+	describedAt := map[*shape]tableLocation{}
 	for _, output := range outputs {
-		tables.title = output.title
-		fmt.Fprintf(b, "\n### JSON of %s\n\n", output.title)
+		tables := jsonTables{Buffer: new(bytes.Buffer), title: output.title, describedAt: describedAt}
+		fmt.Fprintf(tables, "\n## JSON of %s\n\n", output.title)
 		if output.note != "" {
-			b.WriteString(output.note + "\n\n")
+			tables.WriteString(output.note + "\n\n")
 		}
-		b.WriteString("| Field | Type |\n|---|---|\n")
+		tables.WriteString("| [Field](../reference.md#json) | Type |\n|---|---|\n")
 		tables.assignLocations(output.shape)
 		tables.writeRows("", output.shape)
+		sections[topCommand(output.title)] += tables.String()
 	}
+	return sections
+}
+
+// topCommand names the page that describes a command: "rules" for "rules list".
+func topCommand(command string) string {
+	top, _, _ := strings.Cut(command, " ")
+	return top
 }
 
 func (t jsonTables) writeRows(path string, s *shape) {
@@ -118,7 +127,7 @@ func innermostElement(path string, s *shape) (string, *shape) {
 
 // referenceFrom describes the location for a reader of the section with the given title.
 func (p tableLocation) referenceFrom(title string) string {
-	link := "[" + p.title + "](#json-of-" + strings.ReplaceAll(p.title, " ", "-") + ")"
+	link := "[" + p.title + "](" + topCommand(p.title) + ".md#json-of-" + strings.ReplaceAll(p.title, " ", "-") + ")"
 	switch {
 	case p.path == "":
 		return "the output of " + link

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -34,11 +33,13 @@ func TestReference(t *testing.T) {
 	root := plugin.NewRootCommand("kubectl rollout-pin", genericiooptions.IOStreams{})
 
 	t.Run("is fresh", func(t *testing.T) {
-		got, err := os.ReadFile("docs/reference.md")
+		pages, err := referencePages(outputs)
 		require.NoError(t, err)
-		want, err := referencePage(outputs)
-		require.NoError(t, err)
-		assert.Equal(t, string(want), string(got), "docs/reference.md is out of date; run: go run ./cmd/gen docs")
+		for name, want := range pages {
+			got, err := os.ReadFile("docs/" + name)
+			require.NoError(t, err)
+			assert.Equal(t, string(want), string(got), "docs/%s is out of date; run: go run ./cmd/gen docs", name)
+		}
 	})
 	t.Run("has the JSON of every command", func(t *testing.T) {
 		for queue := root.Commands(); len(queue) > 0; queue = slices.Concat(queue[1:], queue[0].Commands()) {
@@ -67,7 +68,7 @@ func TestFlagTableNamesOnlyEqualFlagsOfCheck(t *testing.T) {
 	other.Bool("fetch", false, "download")
 	check.String("output", "table", "format")
 	other.String("output", "json", "format")
-	want := "| Flag | Description |\n|---|---|\n| `--output string` | format (default `json`) |\n\nThese flags have the same meaning as for [check](#check): `--fetch`.\n"
+	want := "| Flag | Description |\n|---|---|\n| `--output string` | format (default `json`) |\n\nThese flags have the same meaning as for [check](check.md#flags): `--fetch`.\n"
 	assert.Equal(t, want, flagTable(other, check))
 }
 
@@ -77,8 +78,18 @@ func TestListsInHelpBecomeMarkdownLists(t *testing.T) {
 	assert.Equal(t, "Name a pool:\n\n- `md/NAME`: a MachineDeployment\n- `np/NAME`: a NodePool", descriptionMarkdown(help))
 }
 
-func commandName(cmd *cobra.Command) string {
-	return strings.TrimPrefix(cmd.CommandPath(), "kubectl rollout-pin ")
+func TestHandwrittenSectionsAreKept(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "wait.md")
+	const sections = "\n## Events\n\nOne on each line.\n\n"
+
+	require.NoError(t, os.WriteFile(file, []byte("# wait\n"+handwrittenStart+sections+handwrittenEnd+"## JSON\n"), 0o600))
+	got, err := handwrittenSections(file)
+	require.NoError(t, err)
+	assert.Equal(t, sections, got)
+
+	require.NoError(t, os.WriteFile(file, []byte("# wait\n"+handwrittenStart+sections), 0o600))
+	_, err = handwrittenSections(file)
+	assert.ErrorContains(t, err, "wait.md: put the handwritten sections between", "writing this page again would lose text")
 }
 
 func shapeOf(doc any, command string, shapes map[string]*shape) *shape {

@@ -82,7 +82,7 @@ func metricsTable() generatedTable {
 
 func operatorsTable() generatedTable {
 	table := generatedTable{
-		file:    "cmd/gen/tables/delivery.md",
+		file:    "docs/guides/drain.md",
 		columns: []string{"Operator", "The drain waits until the operator", "The drain never finishes if", "What to do before the rollout"},
 	}
 	for _, op := range drain.OperatorSummaries() {

@@ -83,7 +83,7 @@ func knownMiss(mode schemaSource, tr trial) (name string, isKnown bool) {
 }
 
 func TestManualListsTheKnownMisses(t *testing.T) {
-	page, err := os.ReadFile("../../docs/reference.md")
+	page, err := os.ReadFile("../../docs/rollouts.md")
 	require.NoError(t, err)
 	rows := regexp.MustCompile(`(?m)^\| (.+?) \| .+ \| (Found|Missed) \|$`).FindAllStringSubmatch(string(page), -1)
 

@@ -14,6 +14,8 @@ REPOSITORY = os.environ.get("DOCS_REPOSITORY") or "https://github.com/rollout-pi
 REVISION = os.environ.get("DOCS_REVISION") or "main"
 
 RULE_INDEX = "rules/README.md"
+# Each of these pages links to all pages in the folder of the same name.
+FOLDER_INDEXES = ("reference.md", "providers.md")
 PARENT_LINK = re.compile(r"\]\((\.\./[^)#]*)")
 INDEX_ROW = re.compile(r"\| \[(.+?)\]\(([^)#]+\.md)\)")
 
@@ -35,8 +37,19 @@ def navigation(docs):
             nav.append({line.removeprefix("## "): section})
         elif row := INDEX_ROW.match(line):
             title, page = row.groups()
-            section.append({title: rule_pages(docs) if page == RULE_INDEX else page})
+            if page == RULE_INDEX:
+                section.append({title: rule_pages(docs)})
+            elif page in FOLDER_INDEXES:
+                section.append({title: folder_pages(docs, page)})
+            else:
+                section.append({title: page})
     return nav
+
+
+def folder_pages(docs, index):
+    """Lists a page such as providers.md, and the pages of its folder, which take their titles from their headings."""
+    pages = sorted((docs / index.removesuffix(".md")).glob("*.md"))
+    return [{"Overview": index}, *(page.relative_to(docs).as_posix() for page in pages)]
 
 
 def rule_pages(docs):

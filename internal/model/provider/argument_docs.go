@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// writeDocs writes the section of docs/providers.md that says where some kinds keep their arguments.
+// writeDocs writes the section of a provider's page that says where some kinds keep their arguments.
 // Its table has a row for each component, such as the kubelet. Flags may also be in a document: a
 // configuration file that is built from patches, like the drop-ins of k3s. Those are introduced first.
 func (c *Configuration) writeDocs(b *bytes.Buffer) {
-	fmt.Fprintf(b, "\n### Arguments of %s\n\n", strings.Join(c.Kinds, " and "))
+	fmt.Fprintf(b, "\n## Arguments of %s\n\n", strings.Join(c.Kinds, " and "))
 
 	var intro []string
 	if c.Root != "" {
@@ -28,7 +28,7 @@ func (c *Configuration) writeDocs(b *bytes.Buffer) {
 		intro = append(intro, fmt.Sprintf("To get the *%s*, `check` reads %s.", name, strings.Join(sources, ", then ")))
 	}
 	if len(c.YAML) > 0 {
-		intro = append(intro, "`check` [reports invalid YAML](rules/rollout/invalid-patch.md) in these places: "+strings.Join(lists.Map(c.YAML, YAMLTexts.String), "; ")+".")
+		intro = append(intro, "`check` [reports invalid YAML](../rules/rollout/invalid-patch.md) in these places: "+strings.Join(lists.Map(c.YAML, YAMLTexts.String), "; ")+".")
 	}
 	if len(intro) > 0 {
 		b.WriteString(strings.Join(intro, "\n") + "\n\n")

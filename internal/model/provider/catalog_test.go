@@ -76,10 +76,12 @@ func TestLoadRefusesMistakes(t *testing.T) {
 }
 
 func TestPageIsFresh(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/providers.md")
-	require.NoError(t, err)
-	assert.Equal(t, string(Markdown()), string(page), "run: make generate")
-	page, err = os.ReadFile("../../../docs/controller-upgrades.md")
+	for name, want := range Pages() {
+		page, err := os.ReadFile("../../../docs/" + name)
+		require.NoError(t, err)
+		assert.Equal(t, string(want), string(page), "run: make generate")
+	}
+	page, err := os.ReadFile("../../../docs/controller-upgrades.md")
 	require.NoError(t, err)
 	assert.Equal(t, string(ControllersMarkdown()), string(page), "run: make generate")
 }

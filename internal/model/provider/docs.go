@@ -12,13 +12,14 @@ import (
 
 const introduction = `# Providers
 
-This page lists, for each Cluster API provider that the plugin knows, which edits replace machines and which edits the provider refuses. ~check~ and ~explain~ base their answers on these tables.
+Each Cluster API provider that the plugin knows has a page, whose tables say which edits replace machines and which edits the provider refuses. ~check~ and ~explain~ base their answers on these tables.
 For MachineDeployments and KubeadmControlPlanes, see [What rolls](rollouts.md). If your provider is missing, see [how to add a provider](../internal/model/provider/README.md#add-a-provider).
 
+LINKS
 <!-- ~make generate~ writes this page from internal/model/provider. -->
 
-The tables were written by reading each provider's source code, at the revision that its section names. No provider's controller was run, and the effect on a cloud's instances was inferred from the API calls that the provider makes.
-Where a section says so, the refused edits were also compared with the provider's running admission code: its CRDs, and its defaulting and validating webhooks. Each edit in that comparison set, changed or removed one field of a valid object.
+The tables were written by reading each provider's source code, at the revision that its page names. No provider's controller was run, and the effect on a cloud's instances was inferred from the API calls that the provider makes.
+Where a page says so, the refused edits were also compared with the provider's running admission code: its CRDs, and its defaulting and validating webhooks. Each edit in that comparison set, changed or removed one field of a valid object.
 The replacements were compared in the same way only for the control planes of Talos, k0smotron and RKE2, with the running functions by which the provider decides that a machine is outdated.
 The tables cover the rules that compare an object with its previous state, but few of those that refuse an invalid value. To ask the provider's real webhooks, run ~check --server-dry-run~.
 
@@ -34,7 +35,7 @@ To find out what an edit does, look up the kind of the edited object, and find t
 * If you edit an unlisted field of an infrastructure cluster or a hosted control plane, ~check~ answers ~unknown~ for the MachinePools of that Cluster.
 * The tables also apply to the objects that Cluster API generates from a ClusterClass.
 * If you move a template to another API version, ~check~ does not report the accompanying edits as refused, and assumes that dropping empty values replaces no machines.
-* If an object has an older API version than its provider's section describes, ~check~ applies only the rules for all providers, and reports no edit as refused.
+* If an object has an older API version than its provider's page describes, ~check~ applies only the rules for all providers, and reports no edit as refused.
 * The sections named "Arguments of" list the fields that hold the command-line flags of the kubelet and other Kubernetes components. ~check~ searches these fields for flags that would keep [new machines from starting](rollouts.md#new-machines-that-never-start).
 
 A note can restrict its row to certain edits. If such a row does not apply to your edit, use the next row that lists the field.
@@ -56,23 +57,50 @@ The column "Effect" uses these terms:
 | Alias | The field is another name for the field in the column "Notes". |
 `
 
+const pageIntroduction = `To find out what an edit does, [read the first row that lists the field](../providers.md#how-to-read-the-tables). If no row does, see the [rules for all providers](../providers.md#cluster-api-contract).
+
+<!-- ~make generate~ writes this page from internal/model/provider. -->
+`
+
 var effectTitles = map[Effect]string{
 	Replace: "Replaces machines", InPlace: "Updates in place", Scheduled: "Replaces machines at that time", None: "No rollout", Unknown: "Unknown",
 }
 
-// Markdown renders docs/providers.md.
-func Markdown() []byte {
+// Pages renders providers.md and the page of each provider. The keys are paths below docs.
+func Pages() map[string][]byte {
+	pages := map[string][]byte{"providers.md": overviewPage()}
+	for _, p := range builtinCatalog().providers {
+		pages[p.pagePath()] = p.page()
+	}
+	return pages
+}
+
+// overviewPage links to the page of each provider, and has the tables that concern all of them.
+func overviewPage() []byte {
+	links := lists.Map(builtinCatalog().providers, func(p Provider) string { return "* [" + p.Name + "](" + p.pagePath() + ")\n" })
+
 	var b bytes.Buffer
-	b.WriteString(strings.ReplaceAll(introduction, "~", "`"))
+	b.WriteString(strings.NewReplacer("~", "`", "LINKS", strings.Join(links, "")).Replace(introduction))
 	writeIncompatibilityDocs(&b)
 	writeSupportDocs(&b)
 	writeObstacleDocs(&b)
 	writeImageDocs(&b)
 
-	builtinCatalog().contract.writeDocs(&b)
-	for _, p := range builtinCatalog().providers {
-		p.writeDocs(&b)
-	}
+	contract := builtinCatalog().contract
+	fmt.Fprintf(&b, "\n## %s\n", contract.Name)
+	contract.writeDocs(&b, "###")
+	return b.Bytes()
+}
+
+// pagePath is providers/terraform-captf.md for the provider "Terraform (CAPTF)".
+func (p *Provider) pagePath() string {
+	return "providers/" + strings.NewReplacer(" ", "-", "(", "", ")", "").Replace(strings.ToLower(p.Name)) + ".md"
+}
+
+func (p *Provider) page() []byte {
+	var b bytes.Buffer
+	fmt.Fprintf(&b, "# %s\n\n%s", p.Name, strings.ReplaceAll(pageIntroduction, "~", "`"))
+	p.writeDocs(&b, "##")
 	return b.Bytes()
 }
 
@@ -89,10 +117,11 @@ func writeImageDocs(b *bytes.Buffer) {
 	}
 }
 
-func (p *Provider) writeDocs(b *bytes.Buffer) {
-	fmt.Fprintf(b, "\n## %s\n", p.Name)
+// writeDocs writes the provider's sources, and a section for each kind. heading is the mark of those
+// sections, such as "##".
+func (p *Provider) writeDocs(b *bytes.Buffer, heading string) {
 	for _, s := range p.Sources {
-		fmt.Fprintf(b, "\nThis section is based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
+		fmt.Fprintf(b, "\nThe tables are based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
 		if len(s.Compared) > 0 {
 			fmt.Fprintf(b, "The refusals of these kinds were compared with the running admission code of that revision: %s.\n", strings.Join(s.Compared, ", "))
 		}
@@ -101,7 +130,7 @@ func (p *Provider) writeDocs(b *bytes.Buffer) {
 		}
 	}
 	if p.Since != "" {
-		fmt.Fprintf(b, "\nThis section applies to the API version %s and later.\n", p.Since)
+		fmt.Fprintf(b, "\nThe tables apply to the API version %s and later.\n", p.Since)
 	}
 
 	var immutable []string
@@ -118,7 +147,7 @@ func (p *Provider) writeDocs(b *bytes.Buffer) {
 	}
 
 	for _, k := range others {
-		k.writeDocs(b)
+		k.writeDocs(b, heading)
 	}
 	for _, config := range p.Arguments {
 		config.writeDocs(b)
@@ -133,7 +162,7 @@ func (k *Kind) isOnlyImmutable() bool {
 	return len(k.tableRows()) == 1 && slices.Equal(k.Immutable.Always, []string{"*"})
 }
 
-func (k *Kind) writeDocs(b *bytes.Buffer) {
+func (k *Kind) writeDocs(b *bytes.Buffer, heading string) {
 	var intro []string
 	if k.Described() {
 		intro = append(intro, k.groupSentence())
@@ -144,7 +173,7 @@ func (k *Kind) writeDocs(b *bytes.Buffer) {
 	if !k.HasMachines() {
 		intro = append(intro, "An object of this kind has no machines of its own to replace.")
 	}
-	fmt.Fprintf(b, "\n### %s\n\n%s\n", k.Name, strings.TrimSpace(strings.Join(intro, " ")))
+	fmt.Fprintf(b, "\n%s %s\n\n%s\n", heading, k.Name, strings.TrimSpace(strings.Join(intro, " ")))
 	if rows := k.tableRows(); len(rows) > 0 {
 		b.WriteString("\n| Effect | Fields | Notes |\n|---|---|---|\n" + strings.Join(rows, ""))
 	}

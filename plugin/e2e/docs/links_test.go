@@ -2,6 +2,7 @@ package docs
 
 import (
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -20,9 +21,27 @@ func TestIndexListsEveryPage(t *testing.T) {
 		if filepath.Base(page) == "README.md" {
 			continue
 		}
-		row := regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(` + regexp.QuoteMeta(strings.TrimPrefix(page, "docs/")) + `\)`)
+		link := strings.TrimPrefix(page, "docs/") + ")"
+		if parent, found := parentOf(page); found {
+			assert.Contains(t, fixture.Read(t, filepath.Join(top, parent)), link, "%s must link to %s", parent, page)
+			continue
+		}
+		row := regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(` + regexp.QuoteMeta(link))
 		assert.True(t, row.MatchString(index), "add a row for %s to docs/README.md", page)
 	}
+}
+
+// parentOf returns the page that leads to a page which the index does not list.
+func parentOf(page string) (parent string, found bool) {
+	switch folder := path.Dir(page); {
+	case folder == "docs/reference", folder == "docs/providers":
+		return folder + ".md", true
+	case page == "docs/older-releases.md":
+		return "docs/upgrading.md", true
+	case page == "docs/architecture.md":
+		return "CONTRIBUTING.md", true
+	}
+	return "", false
 }
 
 var (
@@ -59,10 +78,10 @@ func headingAnchors(text string) []string {
 	return anchors
 }
 
-// contributorPages lists CONTRIBUTING.md and the READMEs beside the code to which it leads.
+// contributorPages lists CONTRIBUTING.md, and the READMEs beside the code to which it or limits.md leads.
 func contributorPages(t *testing.T) []string {
 	t.Helper()
-	pages := []string{"CONTRIBUTING.md"}
+	pages := []string{"CONTRIBUTING.md", "docs/limits.md"}
 	for i := 0; i < len(pages); i++ {
 		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, pages[i])), -1) {
 			page := filepath.Join(filepath.Dir(pages[i]), link[1])

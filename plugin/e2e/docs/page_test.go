@@ -17,7 +17,7 @@ const top = "../../.."
 func manualPages(t *testing.T) []string {
 	t.Helper()
 	pages := []string{"README.md"}
-	for _, pattern := range []string{"docs/*.md", "docs/guides/*.md", "docs/tutorials/*.md"} {
+	for _, pattern := range []string{"docs/*.md", "docs/guides/*.md", "docs/tutorials/*.md", "docs/reference/*.md", "docs/providers/*.md"} {
 		files, err := filepath.Glob(filepath.Join(top, pattern))
 		require.NoError(t, err)
 		require.NotEmpty(t, files, pattern)
@@ -32,7 +32,7 @@ func manualPages(t *testing.T) []string {
 // pagesWithExamples leaves out the reference, which repeats the help of the commands.
 func pagesWithExamples(t *testing.T) []string {
 	t.Helper()
-	return slices.DeleteFunc(manualPages(t), func(page string) bool { return page == "docs/reference.md" })
+	return slices.DeleteFunc(manualPages(t), func(page string) bool { return strings.HasPrefix(page, "docs/reference") })
 }
 
 // exampleKind says what a part of a page is to the tests. README.md shows how each is written.

@@ -15,8 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
-// printedLink has a page below docs and its anchor. Hints write MANUAL for that folder.
-var printedLink = regexp.MustCompile(`(?:[ "(]docs|/blob/main/docs|MANUAL)/((?:guides/|tutorials/|rules/)?[\w-]+\.md)(?:#([\w-]+))?`)
+// printedLink has a page below docs and its anchor. Hints write MANUAL for that folder, and Go code
+// may append the anchor, as in FileURL("docs/ci.md") + "#hypershift".
+var printedLink = regexp.MustCompile(`(?:[ "(]docs|/blob/main/docs|MANUAL)/((?:guides/|tutorials/|rules/)?[\w-]+\.md)(?:(?:"\) ?\+ ?")?#([\w-]+))?`)
 
 // A binary can link to the manual on main, so a page that it names must stay for good.
 func TestPrintedLinksResolve(t *testing.T) {

@@ -60,7 +60,7 @@ func testChange(t *testing.T, h *hosted) {
 	run.PrintsLine(`"type":"result"`, "MachineDeployment change/other")
 }
 
-// testExampleOfTheManual compares the output of wait in docs/waves.md, apart from the times.
+// testExampleOfTheManual compares the output of wait in docs/guides/wait.md, apart from the times.
 func testExampleOfTheManual(t *testing.T, h *hosted) {
 	cluster := h.plainCluster("")
 	old := h.deployment("web", "", 2, "v1.32.0")
@@ -76,7 +76,7 @@ func testExampleOfTheManual(t *testing.T, h *hosted) {
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
 
-	manual, err := os.ReadFile("../../../docs/waves.md")
+	manual, err := os.ReadFile("../../../docs/guides/wait.md")
 	require.NoError(t, err)
 	_, example, _ := strings.Cut(string(manual), "```text\n")
 	example, _, _ = strings.Cut(example, "```")

@@ -10,7 +10,7 @@ kinds:
   copiesDesiredSize: true
   versions: [v1alpha1]
   note: >-
-    The table assumes that the pool's Terraform module follows the provider's module contract, which [lint](guides/lint-a-module.md)
+    The table assumes that the pool's Terraform module follows the provider's module contract, which [lint](../guides/lint-a-module.md)
     checks. Cluster API does not drain the nodes of such a pool.
   formats: {variables.*: json}
   effects:
