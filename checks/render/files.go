@@ -65,7 +65,7 @@ func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 }
 
 // mergeTextFile merges the copies of a script. mergeText is enough, and agrees with all stored pins, unless it
-// leaves out a URL or encoded text together with the secret in it.
+// leaves out a URL, other fields or encoded text together with the secret in it.
 func mergeTextFile(contents [][]byte) (doc Content, fullyCompared bool) {
 	text, fullyCompared := mergeText(contents)
 	// The secrets of a script cannot be identified, so its text is never shown.
@@ -79,7 +79,10 @@ func mergeTextFile(contents [][]byte) (doc Content, fullyCompared bool) {
 	if shared.looksInsideWord {
 		return doc.withScriptAt("", shared), true // A note about scripts says what is left out.
 	}
-	return doc, fullyCompared && !shared.incomplete
+	if shared.incomplete && fullyCompared {
+		doc.Entries[0].script = &script{incomplete: true, olderEntries: slices.Clone(doc.Entries)}
+	}
+	return doc, fullyCompared
 }
 
 func unpacked(data []byte) []byte {

@@ -77,17 +77,19 @@ var tokenPairs = [][2]string{
 
 func TestAnEditBesideATokenCountsAndTheTokenDoesNot(t *testing.T) {
 	scripts := map[string]string{
-		"a script":        "#!/bin/sh\nswapoff -a\nkubeadm join HOST:6443 --token TOKEN\nreboot\n",
-		"a command":       "kubeadm join HOST --token=TOKEN",
-		"a query":         "https://HOST/join?token=TOKEN&role=worker",
-		"after a token":   "curl -s 'https://api/join?token=TOKEN&via=HOST' | sh",
-		"a user of a URL": "git clone https://git:ESCAPED@HOST/nodes.git",
-		"a tab":           "curl -H 'Authorization: Bearer TOKEN'\thttps://HOST/config",
-		"valid YAML":      "#!/bin/sh\n# from HOST\ncurl -H 'Authorization: Bearer TOKEN' https://api\n",
-		"a key of YAML":   "join HOST --token TOKEN --label 'role: worker'\n",
-		"variables":       "K3S_URL=https://HOST\nK3S_TOKEN=\"TOKEN\"\n",
-		"compact JSON":    `curl -d '{"token":"TOKEN","server":"HOST"}' api`,
-		"a systemd unit":  "[Service]\nExecStart=/bin/join HOST TOKEN\n",
+		"a script":          "#!/bin/sh\nswapoff -a\nkubeadm join HOST:6443 --token TOKEN\nreboot\n",
+		"a command":         "kubeadm join HOST --token=TOKEN",
+		"a query":           "https://HOST/join?token=TOKEN&role=worker",
+		"after a token":     "curl -s 'https://api/join?token=TOKEN&via=HOST' | sh",
+		"a user of a URL":   "git clone https://git:ESCAPED@HOST/nodes.git",
+		"a user's name":     "git clone https://HOST:ESCAPED@api/nodes.git",
+		"a list of options": "--auth=token=ESCAPED,server=HOST",
+		"a tab":             "curl -H 'Authorization: Bearer TOKEN'\thttps://HOST/config",
+		"valid YAML":        "#!/bin/sh\n# from HOST\ncurl -H 'Authorization: Bearer TOKEN' https://api\n",
+		"a key of YAML":     "join HOST --token TOKEN --label 'role: worker'\n",
+		"variables":         "K3S_URL=https://HOST\nK3S_TOKEN=\"TOKEN\"\n",
+		"compact JSON":      `curl -d '{"token":"TOKEN","server":"HOST"}' api`,
+		"a systemd unit":    "[Service]\nExecStart=/bin/join HOST TOKEN\n",
 	}
 	padded := func(s string) string { return s + "\n# " + digestOfText("a") + digestOfText("b") + "\n" }
 	encodings := map[string]func(string) string{
@@ -200,6 +202,11 @@ func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
 	for name, texts := range map[string][2]string{
 		"a token in a path":        {"curl https://api/join/aaaa", "curl https://api/join/bbbb"},
 		"a token in a host":        {"https://aaaa.example.com", "https://bbbb.example.com"},
+		"a URL without a scheme":   {"curl api.example.com/join/aaaa", "curl api.example.com/join/bbbb"},
+		"a host after a password":  {"mount user:aaaa@host", "mount user:bbbb@host"},
+		"a redirection":            {"echo aaaa>/etc/token", "echo bbbb>/etc/token"},
+		"lines for printf":         {`printf 'TOKEN=aaaa\nSERVER=api'`, `printf 'TOKEN=bbbb\nSERVER=api'`},
+		"a line of token.csv":      {"aaaa,kubelet-bootstrap,10001", "bbbb,kubelet-bootstrap,10001"},
 		"secrets of varying lines": {"a1\nreboot now\nb1\n", "a2\na3\nreboot now\nb2\n"},
 		"secrets of varying words": {"join a1 --via host b1", "join a2 a3 --via host b2"},
 		"UTF-16":                   {"powershell -e " + utf16("join aaaa"), "powershell -e " + utf16("join bbbb")},
@@ -216,6 +223,32 @@ func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
 			assert.NotContains(t, notes[0].Because, "aaaa")
 		})
 	}
+}
+
+func TestAnEditInTheWordOfATokenInAFile(t *testing.T) {
+	side := func(script, host string) *Side {
+		files := func(token string) []File {
+			return []File{{Name: "join.sh", Data: []byte(strings.NewReplacer("HOST", host, "TOKEN", token).Replace(script))}}
+		}
+		c := Case{Renders: []Render{nil, nil}, Files: [][]File{files("aaaa"), files("bbbb")}}
+		return NewSide(Version{Number: 1}, nil, []Output{c.Merge(Options{})})
+	}
+
+	t.Run("another field is compared", func(t *testing.T) {
+		const script = `curl -d '{"token":"TOKEN","server":"HOST"}' api`
+		c := &Comparison{Base: side(script, "old-host"), Head: side(script, "new-host")}
+		assert.Equal(t, MissingBump, c.Verdict())
+	})
+	t.Run("other text gets a note, and the fingerprint stays", func(t *testing.T) {
+		head := side("mount user:TOKEN@HOST", "host")
+		pinned := side("mount TOKEN", "").Pinned()
+		c := &Comparison{Head: head, HasPin: true, Pinned: &pinned}
+		assert.Equal(t, OK, c.Verdict())
+		notes := notesOf(c)
+		require.Len(t, notes, 1)
+		assert.Contains(t, notes[0].Because, "file join.sh")
+		assert.Contains(t, notes[0].How, "same dummy value")
+	})
 }
 
 func TestVerifyCoversScriptsAndAcceptsOlderFingerprints(t *testing.T) {
@@ -270,5 +303,5 @@ func TestTheFingerprintOfScriptsIsStable(t *testing.T) {
 		script := "#!/bin/sh\nTOKEN='" + token + "'\ncurl https://u:" + token + "@api/join?t=" + token + "\n" + inPEM("CERTIFICATE", "ca")
 		return inCloudConfig("data:;base64," + inBase64(inGzip(script)))
 	}
-	assert.Equal(t, "sha256:d4340aa78533af13fac08b2a379e49ed9a9308c4df1a62de98b64d3406b934f9", sideOfTexts(t, Options{}, text("one"), text("two")).Digests.Fingerprint)
+	assert.Equal(t, "sha256:64d3bb0ac942801484635dfe62a358e17b2f49879de2a98d03a226ab269210b2", sideOfTexts(t, Options{}, text("one"), text("two")).Digests.Fingerprint)
 }

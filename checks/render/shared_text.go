@@ -22,7 +22,7 @@ type sharedText struct {
 	text string
 	// incomplete is true if more than the secrets may have been left out.
 	incomplete bool
-	// looksInsideWord is true if a word that differs is a URL, or has encoded text.
+	// looksInsideWord is true if a word that differs is a URL, or has encoded text or several fields.
 	looksInsideWord bool
 	// isDocument is true if the whole text is a YAML or JSON document.
 	isDocument bool

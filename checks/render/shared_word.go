@@ -16,10 +16,15 @@ var (
 	valueName = regexp.MustCompile(`(^|[?&,;])([A-Za-z_.-]+|[A-Z][A-Z0-9_]*)=`)
 	// shellPunctuation can surround encoded text, as in $(echo ENCODED|base64 -d).
 	shellPunctuation = regexp.MustCompile(`[|;&<>(){}\[\],]`)
+	// furtherField matches the second field of token=abc,server=api and of {"token":"abc","server":"api"}.
+	furtherField = regexp.MustCompile(`[,;]["\\]*[\w.-]+["\\]*[=:]`)
+	// phraseEnd matches what may end a secret, or be a part of a password, as in user:abc@host and abc\nSERVER=api.
+	phraseEnd = regexp.MustCompile(shellPunctuation.String() + `|@|\\n`)
 
 	urlSign = regexp.MustCompile(`://|\?[\w.-]+=`)
-	// urlParts captures the scheme, the user with the password, the host, and the rest.
-	urlParts      = regexp.MustCompile(`^(.*?://)(.*@)?([^/?#]*)(.*)$`)
+	// urlParts captures the scheme, the user, the password, the host, and the rest.
+	urlParts      = regexp.MustCompile(`^(.*?://)(?:([^:@/]*:)?(.*@))?([^/?#]*)(.*)$`)
+	hostWithPath  = regexp.MustCompile(`^[\w-]+(\.[\w-]+)+(:\d+)?/`)
 	encodedSpaces = regexp.MustCompile(`%20|%0[Aa]`)
 )
 
@@ -29,7 +34,7 @@ func (m textMerger) mergeWord(copies []string) sharedText {
 		return sharedText{text: " "} // The padding depends on the length of a secret.
 	}
 	shared := mergeBetween(quote, copies, m.mergeUnquoted)
-	shared.looksInsideWord = shared.looksInsideWord || all(copies, urlSign.MatchString)
+	shared.looksInsideWord = shared.looksInsideWord || all(copies, urlSign.MatchString) || furtherField.MatchString(shared.text)
 	return shared
 }
 
@@ -59,18 +64,29 @@ func (m textMerger) mergeValue(copies []string) sharedText {
 		return shared
 	}
 	// The punctuation may be a part of a password.
-	return sharedText{text: differenceMark, incomplete: shared.incomplete || all(copies, mayHideText)}
+	return sharedText{text: differenceMark, incomplete: shared.incomplete || all(copies, mayHideText) || haveCommonPhrase(copies)}
+}
+
+// haveCommonPhrase reports whether the copies of a word agree on a part between punctuation. Such a part is
+// unlikely to belong to the secret, but that is not certain enough to store its digest.
+func haveCommonPhrase(copies []string) bool {
+	const minLength = 3 // Random passwords agree on shorter parts by accident.
+
+	phrases := lists.Map(copies, func(word string) []string { return phraseEnd.Split(word, -1) })
+	return slices.ContainsFunc(phrases[0], func(phrase string) bool {
+		return len(phrase) >= minLength && all(phrases, func(other []string) bool { return slices.Contains(other, phrase) })
+	})
 }
 
 // mayHideText reports whether text has a URL or percent-encoded words, and so is more than a secret.
 func mayHideText(text string) bool {
-	return urlSign.MatchString(text) || encodedSpaces.MatchString(text)
+	return urlSign.MatchString(text) || hostWithPath.MatchString(text) || encodedSpaces.MatchString(text)
 }
 
 // mergeURL keeps the parts of a URL that are equal. A path that differs is left out whole, because a token may
 // contain slashes.
 func mergeURL(copies []string) sharedText {
-	const host = 2 // the index among the parts
+	const host = 3 // the index among the parts
 
 	parts := lists.Map(copies, func(url string) []string { return urlParts.FindStringSubmatch(url)[1:] })
 	shared := mergeSequences(parts, func(differing []string) sharedText {
