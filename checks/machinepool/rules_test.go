@@ -81,3 +81,11 @@ func TestSkeletonIsClean(t *testing.T) {
 	assert.Empty(t, describe(result.Findings))
 	assert.Empty(t, result.NotEvaluated)
 }
+
+func failingCheck(*Input, *model.Sink) { panic("text of the module") }
+
+func TestInternalErrorNamesItsFunction(t *testing.T) {
+	notes := model.Run([]Rule{{Check: failingCheck}}, nil).NotEvaluated
+	require.Len(t, notes, 1)
+	assert.Equal(t, "internal error in checks/machinepool.failingCheck (string); this is a bug in rollout-pin", notes[0].Because)
+}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	shared "unique"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // Meta describes a rule to people. Documentation, `rules explain`, SARIF help
@@ -182,7 +184,7 @@ func runOne[T any](rule *Rule[T], in T, sink *Sink) {
 			sink.result.NotEvaluated = append(sink.result.NotEvaluated[:notesBefore], NotEvaluated{
 				ID:      InternalError,
 				Rules:   []string{rule.ID},
-				Because: fmt.Sprintf("internal error in the rule (%T); this is a bug in rollout-pin", p),
+				Because: fmt.Sprintf("internal error in %s (%T); this is a bug in rollout-pin", panics.Origin(), p),
 				How:     "report it with the input that caused it, secrets removed",
 			})
 		}

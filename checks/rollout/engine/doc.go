@@ -13,6 +13,8 @@ import (
 
 	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // Version is the version of Cluster API that is linked in.
@@ -25,7 +27,7 @@ func quietContext() context.Context { return logr.NewContext(context.Background(
 // validated, and may panic on others. The panic value is left out, because it could quote the input.
 func recoverAsError(err *error) {
 	if p := recover(); p != nil {
-		*err = fmt.Errorf("the object is not valid for Cluster API (%T): a required field is missing or has the wrong type", p)
+		*err = fmt.Errorf("the object is not valid for Cluster API (%T in %s): a required field is missing or has the wrong type", p, panics.Origin())
 	}
 }
 

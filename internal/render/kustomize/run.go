@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/openapi"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // runWithRetries runs kustomize, and tries again after the two failures that this package may have caused:
@@ -68,7 +69,7 @@ func (p *Plan) runKustomize(files *sandbox) (text []byte, err error) {
 	}
 	defer func() {
 		if recover() != nil {
-			err = errors.New("kustomize panicked")
+			err = errors.New("kustomize panicked in " + panics.Origin())
 		}
 	}()
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // Limits on one render. They are counts, so the speed of the machine does not decide whether a chart renders.
@@ -70,7 +71,7 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 		defer func() {
 			// The text of a panic may quote a value.
 			if recover() != nil {
-				b.err = limitError(b.current.file, "the template engine crashed on this input")
+				b.err = limitError(b.current.file, "the template engine crashed on this input, in %s", panics.Origin())
 			}
 		}()
 		runtime.LockOSThread() // CPU time is measured by thread

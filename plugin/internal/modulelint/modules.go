@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -134,7 +135,7 @@ func forEachInParallel(list []*Module, do func(int, *Module)) {
 	parallel.Each(parallel.Processors, list, func(i int, m *Module) {
 		defer func() {
 			if p := recover(); p != nil {
-				m.Err = fmt.Errorf("%s: internal error (%T); this is a bug in rollout-pin", m.Name(), p)
+				m.Err = fmt.Errorf("%s: internal error in %s (%T); this is a bug in rollout-pin", m.Name(), panics.Origin(), p)
 			}
 		}()
 		do(i, m)

@@ -20,7 +20,7 @@ func TestABugIsTheErrorOfItsModule(t *testing.T) {
 		m.Dir = "judged"
 	})
 	require.Error(t, list[0].Err)
-	assert.Contains(t, list[0].Err.Error(), "modules/a: ")
+	assert.Contains(t, list[0].Err.Error(), "modules/a: internal error in plugin/internal/modulelint.TestABugIsTheErrorOfItsModule.func1 ")
 	assert.NotContains(t, list[0].Err.Error(), "text of the module")
 	assert.NoError(t, list[1].Err)
 	assert.Equal(t, "judged", list[1].Dir)

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/jsonscan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
@@ -204,7 +205,7 @@ func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []D
 	}
 	defer func() {
 		if recover() != nil {
-			out, err = nil, fail(errors.New("internal error in the YAML parser; this is a bug"))
+			out, err = nil, fail(errors.New("internal error in the YAML parser, in "+panics.Origin()+"; this is a bug"))
 		}
 	}()
 	lines := newLineMap(c)
