@@ -41,6 +41,8 @@ func soundExamples() map[string]string {
 	}
 }
 
+const keepsEC2Data = "    ignore_changes = [user_data_base64]\n"
+
 func edit(pairs ...string) []string { return pairs }
 
 func adviceCases() map[string][]advised {
@@ -75,7 +77,16 @@ func adviceCases() map[string][]advised {
 		{clouds: "aws", fault: edit(trigger, "triggers_replace = [var.kubernetes_version, local.user_data]"), says: "in the argument triggers_replace of terraform_data.roll"},
 		{clouds: "hcloud openstack", fault: edit(keepsData, ""), says: "add user_data to ignore_changes"},
 		{
-			clouds: "ec2", fault: edit("  tags  ", "  user_data_replace_on_change = true\n  tags  "), says: "add user_data_base64 to ignore_changes",
+			clouds: "ec2", fault: edit(keepsEC2Data, ""), says: "add user_data_base64 to ignore_changes",
+		},
+		{
+			clouds: "ec2", says: "add launch_template to ignore_changes",
+			fault: edit(keepsEC2Data, "", "  user_data_base64 = local.user_data\n", "launch_template {\nid = aws_launch_template.lt.id\nversion = \"$Latest\"\n}\n",
+				`data "aws_ami"`, "resource \"aws_launch_template\" \"lt\" {\nuser_data = local.user_data\ntags = var.captf_tags\n}\ndata \"aws_ami\""),
+			remedy: edit("  lifecycle {\n", "  lifecycle {\nignore_changes = [launch_template]\n"),
+		},
+		{
+			clouds: "ec2", fault: edit(keepsEC2Data, "", "  tags  ", "  user_data_replace_on_change = true\n  tags  "), says: "add user_data_base64 to ignore_changes",
 			remedy: edit("  lifecycle {\n", "  lifecycle {\nignore_changes = [user_data_base64]\n"),
 		},
 	}

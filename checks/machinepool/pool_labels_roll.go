@@ -2,6 +2,7 @@ package machinepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -19,6 +20,10 @@ func poolLabelsRoll() Rule {
 			Source: "CAPTF MachinePool role, Lifecycle (node_labels)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},
-		Check: forbidRollOn(contract.NodeLabels, "Editing a node label of the MachinePool therefore restarts every workload in the pool", noSpecificRule),
+		Check: forbidRollOn(contract.NodeLabels, labelHarm, noSpecificRule),
 	}
+}
+
+func labelHarm(flow.Roll) string {
+	return "Editing a node label of the MachinePool therefore restarts every workload in the pool"
 }

@@ -76,7 +76,7 @@ func TestPoolVectors(t *testing.T) {
 			"  tag_specifications {\n    resource_type = \"network-interface\"\n    tags          = var.captf_tags\n  }\n", "",
 			"propagate_at_launch = true", "propagate_at_launch = false"), []string{"warning pool/tags-coverage " + asg}},
 		{
-			"V41", singleMachinesPool("  user_data_base64 = local.user_data\n", "  user_data_base64 = local.user_data\n  user_data_replace_on_change = true\n"),
+			"V41", singleMachinesPool("    ignore_changes = [user_data_base64]\n", "", "  user_data_base64 = local.user_data\n", "  user_data_base64 = local.user_data\n  user_data_replace_on_change = true\n"),
 			[]string{"error pool/bootstrap-rolls aws_instance.member", "error pool/labels-roll aws_instance.member", "info pool/no-native-group aws_instance.member"},
 		},
 		{"V42", awsPool("user_data              = local.user_data", `user_data              = base64encode("fetch ${aws_s3_object.payload.key} ${jsonencode(local.labels)}")`,

@@ -59,7 +59,7 @@ func isPlainScaling(pool *flow.Node, r flow.Roll, input string) bool {
 
 // forbidRollOn returns a rule's Check function that reports when an input rolls the pool. It skips the
 // rolls for which hasOwnRule is true.
-func forbidRollOn(input, harm string, hasOwnRule func(r flow.Roll) bool) func(*Input, *model.Sink) {
+func forbidRollOn(input string, harm func(flow.Roll) string, hasOwnRule func(r flow.Roll) bool) func(*Input, *model.Sink) {
 	return eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
 		rolls := in.certainRolls(pool, input)
 		if len(rolls) == 0 {
@@ -70,7 +70,7 @@ func forbidRollOn(input, harm string, hasOwnRule func(r flow.Roll) bool) func(*I
 		}
 		rolls = slices.DeleteFunc(rolls, hasOwnRule)
 		if len(rolls) > 0 {
-			out.Report(withAdvice(rollFinding(pool, rolls[0], input, harm), in.inPlaceAdvice(pool, rolls[0], input)))
+			out.Report(withAdvice(rollFinding(pool, rolls[0], input, harm(rolls[0])), in.inPlaceAdvice(pool, rolls[0], input)))
 		}
 	})
 }
@@ -101,7 +101,7 @@ func forbidBootstrapRollOfRule(id string, amend func(*Input, *flow.Node, *model.
 			if i < 0 {
 				continue
 			}
-			f := withAdvice(rollFinding(pool, rolls[i], contract.BootstrapData, tokenHarm), in.inPlaceAdvice(pool, rolls[i], contract.BootstrapData))
+			f := withAdvice(rollFinding(pool, rolls[i], contract.BootstrapData, tokenHarm(rolls[i])), in.inPlaceAdvice(pool, rolls[i], contract.BootstrapData))
 			f.Related = append(f.Related, model.Related{
 				Subject: pool.Address(), Rule: "pool/bootstrap-rolls", Position: f.Position, Message: id + " is a special case of this more general rule",
 			})

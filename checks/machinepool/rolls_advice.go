@@ -51,12 +51,21 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 	groupItselfIsReplaced := r.Cause != flow.Rolled // Rolled is the group's own rollout, such as an instance refresh.
 	switch {
 	case isArgumentOfSingleMachine:
-		return "add " + argument + " to ignore_changes of " + pool.Address() + ", so that running machines keep their old value and only new machines get the current one"
+		return ignoreChangesAdvice(pool, argument)
+	case !isScalingGroup(pool) && rollsByTemplateVersion(pool, r):
+		templateBlock, _, _ := strings.Cut(typeFacts(pool).Launches[0].Version, ".")
+		return ignoreChangesAdvice(pool, templateBlock)
 	case groupItselfIsReplaced:
 		return "make sure that a change of " + resource.Address() + " does not replace " + pool.Address() +
 			", for example by listing only a trigger for var.kubernetes_version in replace_triggered_by"
+	case resource == pool && input == contract.BootstrapData: // New instances need the data, so it cannot just be removed.
+		return cmp.Or(noRollSettingsAdvice(pool), fetchAdvice)
 	}
 	return cmp.Or(noRollSettingsAdvice(pool), removeInputAdvice)
+}
+
+func ignoreChangesAdvice(machine *flow.Node, argument string) string {
+	return "add " + argument + " to ignore_changes of " + machine.Address() + ", so that running machines keep their old value and only new machines get the current one"
 }
 
 // firstArgument returns the first argument of a managed resource in a chain of references.

@@ -15,8 +15,14 @@ func (n *Node) versionAliasTaint(path string) Taint {
 		if !launchRef.Resolved || launchRef.Version != path || n.Ignores(path) {
 			continue
 		}
-		for _, site := range n.nonNullSites(path) {
+		sites := n.nonNullSites(path)
+		for _, site := range sites {
 			t = join(t, n.versionAliasTaintAt(launchRef, site))
+		}
+		if omittedMeansDefault := slices.Contains(launchRef.Moving, ""); omittedMeansDefault && len(sites) == 0 {
+			t = join(t, n.templateAttributeTaint(launchRef.MovingAttribute).withStep(func() Step {
+				return Step{Text: n.address + "." + path, Range: n.RangeOf(splitPath(path)[0])}
+			}))
 		}
 	}
 	return t
@@ -26,6 +32,8 @@ func (n *Node) versionAliasTaintAt(launchRef provider.LaunchReference, site argu
 	var attribute string
 	alias := textOf(site.likelyValue())
 	switch {
+	case alias == "": // The value is unknown.
+		return Taint{}
 	case slices.Contains(launchRef.Latest, alias):
 		attribute = launchRef.LatestAttribute
 	case slices.Contains(launchRef.Moving, alias): // an alias of the default version, such as "$Default"
@@ -35,11 +43,18 @@ func (n *Node) versionAliasTaintAt(launchRef provider.LaunchReference, site argu
 	}
 	// Someone else may add a version to the template too.
 	t := n.newMovingTaint(Step{Text: "the template version " + alias, Range: site.expr.Range()})
+	t = join(t, n.templateAttributeTaint(attribute))
+	return t.atMost(site.blockExists).withStep(func() Step {
+		return Step{Text: n.address + "." + launchRef.Version, Range: site.attribute.NameRange}
+	})
+}
+
+// templateAttributeTaint returns the inputs that change an attribute of n's launch templates.
+func (n *Node) templateAttributeTaint(attribute string) Taint {
+	var t Taint
 	templates, _ := n.Launches()
 	for _, template := range templates {
 		t = join(t, template.attribute(attribute).totalTaint())
 	}
-	return t.atMost(site.blockExists).withStep(func() Step {
-		return Step{Text: n.address + "." + launchRef.Version, Range: site.attribute.NameRange}
-	})
+	return t
 }

@@ -140,6 +140,9 @@ func (e *evaluation) evaluateResource(r *Resource) {
 		e.recordRollout(r, fmt.Sprintf("%s replaces %s%s", e.changeDescription(), address, describeReplacePaths(r.ReplacePaths)))
 	case r.Verdict == Update:
 		e.evaluateUpdate(r, address)
+		e.noteLaterTemplateRollout(r, address)
+	case r.Verdict == None:
+		e.noteLaterTemplateRollout(r, address)
 	}
 }
 

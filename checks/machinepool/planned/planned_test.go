@@ -65,6 +65,13 @@ func TestNewToken(t *testing.T) {
 		policy := `"update_policy": [{"type": "PROACTIVE", "minimal_action": "` + action + `"}]`
 		return `"actions": ["update"], "before": {"version": [{"instance_template": "a"}], ` + policy + `}, "after": {"version": [{"instance_template": "b"}], ` + policy + `}`
 	}
+	const instance = "aws_instance.node"
+	const newUserData = `"actions": ["update"], "before": {"user_data_base64": "` + token + `"}, "after": {"user_data_base64": "` + rotated + `"}`
+	const newTag = `"actions": ["update"], "before": {"tags": {"a": "1"}}, "after": {"tags": {"a": "2"}}`
+	atVersion := func(version string) string {
+		values := `{"launch_template": [{"version": "` + version + `"}]}`
+		return `"actions": ["no-op"], "before": ` + values + `, "after": ` + values
+	}
 	config := `"configuration": {"root_module": {"module_calls": {"role": {"module": {` + strings.TrimSuffix(strings.TrimPrefix(follows, `"root_module": {`), "}") + `}}}}}`
 	for _, c := range []struct {
 		name          string
@@ -74,6 +81,10 @@ func TestNewToken(t *testing.T) {
 		findings      int
 	}{
 		{name: "replaced", first: []string{group, calm}, second: []string{group, replaced("name")}, rolls: "yes", findings: 1},
+		{name: "an instance is restarted", first: []string{instance, calm}, second: []string{instance, newUserData}, rolls: "yes", findings: 1},
+		{name: "an instance gets a tag", first: []string{instance, calm}, second: []string{instance, newTag}, rolls: "no"},
+		{name: "an instance follows $Latest", first: []string{instance, atVersion("$Latest"), lt, calm}, second: []string{instance, atVersion("$Latest"), lt, template}, rolls: "unknown"},
+		{name: "an instance follows an unchanged $Default", first: []string{instance, atVersion("$Default"), lt, calm}, second: []string{instance, atVersion("$Default"), lt, template}, rolls: "no"},
 		{name: "metadata under REFRESH", first: []string{mig, calm, tpl, calm}, second: []string{mig, proactive("REFRESH"), tpl, replaced("metadata")}, rolls: "no"},
 		{name: "metadata under REPLACE", first: []string{mig, calm, tpl, calm}, second: []string{mig, proactive("REPLACE"), tpl, replaced("metadata")}, rolls: "yes", findings: 1},
 		{name: "disk.source_image under REFRESH", first: []string{mig, calm, tpl, calm}, second: []string{mig, proactive("REFRESH"), tpl, replaced("disk.source_image")}, rolls: "yes", findings: 1},
@@ -175,7 +186,7 @@ func TestPlansOfTests(t *testing.T) {
 	const defaults = `"actions": ["update"], "before": {"user_data": "a", "hibernation": null}, "after": {"user_data": "a", "hibernation": false}`
 	answer, _, err := Evaluate(Input{Table: provider.Known(), Plans: []*Plan{tested(defaults), tested(strings.Replace(defaults, `"after": {"user_data": "a"`, `"after": {"user_data": "b"`, 1))}})
 	require.NoError(t, err)
-	assert.Equal(t, "no", answer.Rolls, "a provider that knows its defaults is no mock")
+	assert.Equal(t, "yes", answer.Rolls, "a provider that knows its defaults is no mock")
 	assert.Equal(t, []string{"user_data"}, answer.Resources[0].Changes)
 }
 

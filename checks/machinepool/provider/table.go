@@ -81,7 +81,7 @@ type Row struct {
 	// Mirrors maps attributes to the argument whose value they repeat.
 	Mirrors map[string]string `yaml:"mirrors"`
 
-	// Rolls lists the changes of a group that replace or restart its members.
+	// Rolls lists the changes in place that replace or restart a machine, or the members of a group.
 	Rolls []Effect `yaml:"rolls"`
 	// Size is the argument for a group's desired size.
 	Size *Size `yaml:"size"`

@@ -114,6 +114,10 @@ resources:
     needs:
     - {argument: user_data_replace_on_change, in: ["true"], default: "false"}
   mayReplace: [root_block_device, ebs_block_device, ephemeral_block_device, network_interface, instance_type, security_groups, secondary_private_ips, enclave_options, capacity_reservation_specification, host_id, ipv6_addresses, ipv6_address_count]
+  # EC2 changes user data only while an instance is stopped. This has no condition,
+  # because user_data_replace_on_change only makes the effect worse.
+  rolls:
+  - {arguments: [user_data, user_data_base64], name: stop and start of the instance, restart: true}
   payloads:
   - {argument: user_data, encoding: plain}
   - {argument: user_data_base64, encoding: base64}
@@ -127,13 +131,16 @@ resources:
     latestAttribute: latest_version
     movingAttribute: default_version
     moves: update_default_version
+    # The provider replaces an instance whose version the alias no longer selects.
+    resolved: true
 
 - type: aws_spot_instance_request
   source: 5.14.0 internal/service/ec2/ec2_spot_instance_request.go
   kind: machine
-  unverified: true
+  # Deleting a request terminates its instance.
   replaces:
-  - arguments: ["*"]
+  - arguments: [user_data, user_data_base64, ami, instance_type, availability_zone, subnet_id, key_name, private_ip, placement_group, tenancy, iam_instance_profile, security_groups, vpc_security_group_ids]
+  mayReplace: [root_block_device, ebs_block_device, ephemeral_block_device, network_interface, launch_template, metadata_options, cpu_options, associate_public_ip_address, ebs_optimized, monitoring, spot_price, spot_type, launch_group, instance_interruption_behavior, valid_from, valid_until]
   payloads:
   - {argument: user_data, encoding: plain}
   - {argument: user_data_base64, encoding: base64}

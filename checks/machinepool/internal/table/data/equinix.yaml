@@ -11,11 +11,19 @@ resources:
   replaces:
   - arguments: [project_id, metro, facilities, plan, billing_cycle, hardware_reservation_id, project_ssh_key_ids, user_ssh_key_ids, storage]
   # Reinstalling takes the place of a replacement, and some changes can be allowed.
+  - arguments: [operating_system]
+    needs:
+    - {argument: reinstall.enabled, in: ["false"], default: "false"}
+  - arguments: [user_data, custom_data]
+    needs:
+    - {argument: reinstall.enabled, in: ["false"], default: "false"}
+    - {without: behavior, unknown: true}
+  rolls:
   - arguments: [operating_system, user_data, custom_data]
+    name: reinstallation of the device
     at: reinstall
     needs:
-    - {without: reinstall, unknown: true}
-    - {without: behavior, unknown: true}
+    - {argument: reinstall.enabled, in: ["true"], default: "false"}
   payloads:
   - {argument: user_data, encoding: plain}
   tags: [tags]

@@ -16,6 +16,9 @@ resources:
 - type: nutanix_virtual_machine_v2
   source: 2.4.2 nutanix/services/vmmv2/resource_nutanix_virtual_machine_v2.go
   kind: machine
-  mayReplace: [guest_customization]
+  # Only adding or removing the block replaces the machine. For an edit inside it,
+  # the provider switches the machine off and on.
+  rolls:
+  - {arguments: [guest_customization], name: restart of the machine, restart: true}
   payloads:
   - {argument: guest_customization.config.cloud_init.cloud_init_script.user_data.value, encoding: base64}

@@ -10,6 +10,7 @@ resources:
   replaces:
   - arguments: [root_volume.volume_type]
   mayReplace: [image, type, root_volume, zone, project_id]
+  # New user data is stored without a restart.
   payloads:
   - {argument: user_data}
   - {argument: cloud_init}

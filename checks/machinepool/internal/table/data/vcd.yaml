@@ -10,5 +10,6 @@ resources:
   replaces:
   - arguments: [vapp_name, name, org, vdc, template_name, vapp_template_id, vm_name_in_template, copy_from_vm_id, consolidate_disks_on_create]
   mayReplace: [override_template_disk]
+  # New properties are stored without a restart.
   payloads:
   - {argument: guest_properties}

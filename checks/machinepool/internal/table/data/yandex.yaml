@@ -13,8 +13,15 @@ resources:
   - arguments: [folder_id, load_balancer, application_load_balancer, instance_template.resources.gpus]
   payloads:
   - {argument: instance_template.metadata.user-data, encoding: plain}
-  # Whether a deployment restarts or replaces a member depends on what changes.
   rolls:
+  # The cloud documents this in "Rules for updating instance groups".
+  - arguments: [instance_template.metadata]
+    name: restart of the instances
+    restart: true
+    at: deploy_policy
+    needs:
+    - {argument: deploy_policy.strategy, in: [proactive], default: proactive}
+  # Whether a deployment restarts or replaces a member depends on what changes.
   - arguments: [instance_template]
     name: deployment to the instances
     at: deploy_policy

@@ -22,5 +22,8 @@ resource "aws_instance" "n" {
   user_data_base64 = var.boot
   tags = merge(var.tags, { Name = var.name })
   volume_tags = var.tags
+  lifecycle {
+    ignore_changes = [user_data_base64]
+  }
 }
 output "id" { value = aws_instance.n.id }
