@@ -26,6 +26,12 @@ type shapeChecker struct {
 	subject  string
 	fallback hcl.Range
 	findings []model.Finding
+	reported []reportedProblem
+}
+
+type reportedProblem struct {
+	at      model.Position
+	message string
 }
 
 // reportWithFix adds a finding at an alternative, unless it is a duplicate. replacement is the correct
@@ -39,9 +45,19 @@ func (c *shapeChecker) reportWithFix(a shape.Alternative, message, advice, repla
 		}
 		f = withFix(f, advice, edits)
 	}
-	if !slices.ContainsFunc(c.findings, func(o model.Finding) bool { return o.Position == f.Position && o.Message == f.Message }) {
-		c.findings = append(c.findings, f)
+	if slices.Contains(c.reported, reportedProblem{f.Position, message}) {
+		return
 	}
+	c.reported = append(c.reported, reportedProblem{f.Position, message})
+
+	// One mistake, such as a loop over the wrong object, can make dozens of alternatives wrong. Only those
+	// with an edit of their own need a finding of their own.
+	first := slices.IndexFunc(c.findings, func(o model.Finding) bool { return o.Message == f.Message })
+	if first < 0 || replacement != "" {
+		c.findings = append(c.findings, f)
+		return
+	}
+	c.findings[first].Related = append(c.findings[first].Related, model.Related{Subject: c.subject, Position: f.Position, Message: "this value has the same problem"})
 }
 
 func (c *shapeChecker) report(a shape.Alternative, message string) {
@@ -74,6 +90,9 @@ func (c *shapeChecker) checkRequiredKey(a shape.Alternative, key string, known [
 	}
 	message, advice := name+" lacks the required key "+key, "add the key "+key
 	if o, ok := a.Expr.(*hclsyntax.ObjectConsExpr); ok {
+		if shape.Item(o, key) != nil {
+			return // The key is written, and only its value cannot be found, such as the default of an optional attribute.
+		}
 		if written, _ := similarKey(o, key, known); written != "" {
 			message, advice = message+", and the Cluster API Terraform provider does not read the key "+written, "rename the key "+written+" to "+key
 		}
@@ -111,9 +130,12 @@ func (c *shapeChecker) checkAllowedValues(a shape.Alternative, key, name string,
 
 // checkAttributeType checks an attribute that is a literal or certainly a collection.
 func (c *shapeChecker) checkAttributeType(a shape.Alternative, key, name, typeName string, t cty.Type, nullable bool) {
-	for _, alternative := range c.nonNullAlternatives(a, key, name, nullable) {
+	alternatives := c.nonNullAlternatives(a, key, name, nullable)
+	for _, alternative := range alternatives {
 		v, ok := literalValue(alternative.Expr)
 		switch {
+		case ok && v.RawEquals(cty.EmptyObjectVal) && len(alternatives) > 1:
+			continue // Like null, the {} of try(resource[0], {}) is a fallback that may never be reached.
 		case ok && v.Type() != t:
 			advice, replacement := "", ""
 			if t == cty.Bool && v.Type() == cty.String && (v.AsString() == "true" || v.AsString() == "false") {

@@ -96,7 +96,7 @@ func (w *walker) expandCall(a Alternative, e *hclsyntax.FunctionCallExpr) []Alte
 	case "try", "coalesce", "coalescelist":
 		return w.expandAll(a, e.Args)
 	case "one", "element":
-		return w.elements(a.At(e.Args[0]))
+		return w.selectedElements(a.At(e.Args[0]))
 	case "lookup":
 		return w.expandLookup(a, e)
 	}
@@ -108,7 +108,7 @@ func (w *walker) expandLookup(a Alternative, e *hclsyntax.FunctionCallExpr) []Al
 	if key := literalKey(e.Args[min(1, len(e.Args)-1)]); key != "" {
 		out = w.applyStepToAll(w.expand(a.At(e.Args[0])), hcl.TraverseAttr{Name: key})
 	} else {
-		out = w.elements(a.At(e.Args[0]))
+		out = w.selectedElements(a.At(e.Args[0]))
 	}
 	if len(e.Args) > 2 {
 		out = append(out, w.expand(a.At(e.Args[2]))...)
@@ -120,7 +120,7 @@ func (w *walker) expandIndex(a Alternative, e *hclsyntax.IndexExpr) []Alternativ
 	if v, diags := e.Key.Value(nil); !diags.HasErrors() && v.IsKnown() && !v.IsNull() {
 		return w.applyStepToAll(w.expand(a.At(e.Collection)), hcl.TraverseIndex{Key: v})
 	}
-	return w.elements(a.At(e.Collection))
+	return w.selectedElements(a.At(e.Collection))
 }
 
 // expandReference follows local.x, var.x of a called module, module.x.y and iterators.
@@ -187,8 +187,12 @@ func (w *walker) expandModuleOutput(a Alternative, name string, t hcl.Traversal)
 }
 
 func (w *walker) expandIterator(a Alternative, it *iterator) []Alternative {
-	if it.isKey {
-		return w.keys(a.inFrame(it.collection.Frame, it.collection.Expr))
+	collection := a.inFrame(it.collection.Frame, it.collection.Expr)
+	switch {
+	case it.isKey:
+		return w.keys(collection)
+	case it.isFiltered:
+		return w.selectedElements(collection)
 	}
-	return w.elements(a.inFrame(it.collection.Frame, it.collection.Expr))
+	return w.elements(collection)
 }

@@ -56,7 +56,8 @@ func (w *walker) elementsOf(a Alternative) []Alternative {
 	case *hclsyntax.ScopeTraversalExpr:
 		return []Alternative{a.At(appendStep(e, hcl.TraverseSplat{}))}
 	case *hclsyntax.RelativeTraversalExpr:
-		return w.applyStep(a, hcl.TraverseSplat{})
+		// Rules evaluate such an expression, and HCL panics on a splat step. An unknown index means the same.
+		return w.applyStep(a, hcl.TraverseIndex{Key: cty.DynamicVal})
 	}
 	return a.asUnknown()
 }
@@ -91,7 +92,7 @@ func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {
 	if e.KeyVar != "" {
 		f = f.withIterator(&iterator{name: e.KeyVar, collection: over, isKey: true})
 	}
-	return f.withIterator(&iterator{name: e.ValVar, collection: over})
+	return f.withIterator(&iterator{name: e.ValVar, collection: over, isFiltered: e.CondExpr != nil})
 }
 
 func (w *walker) expandAll(a Alternative, list []hclsyntax.Expression) []Alternative {
@@ -110,6 +111,23 @@ func (w *walker) flattenOnce(list []Alternative) []Alternative {
 			out = append(out, w.elementsOf(a)...)
 		} else {
 			out = append(out, a)
+		}
+	}
+	return out
+}
+
+// flatten replaces each alternative that is a list by its elements, at any depth.
+func (w *walker) flatten(list []Alternative) []Alternative {
+	var out []Alternative
+	for _, a := range list {
+		switch {
+		case !IsCollection(a.Expr):
+			out = append(out, a)
+		case w.enter():
+			out = append(out, w.flatten(w.elementsOf(a))...)
+			w.leave()
+		default:
+			out = append(out, a.asUnknown()...)
 		}
 	}
 	return out
@@ -153,8 +171,7 @@ func (w *walker) elementsOfCall(a Alternative, e *hclsyntax.FunctionCallExpr) []
 	case e.Name == "keys":
 		return w.keys(a.At(e.Args[0]))
 	case e.Name == "flatten":
-		list := w.elements(a.At(e.Args[0]))
-		return w.flattenOnce(list)
+		return w.flatten(w.elements(a.At(e.Args[0])))
 	case keepsElements(e.Name):
 		return w.elements(a.At(e.Args[0]))
 	case joinsCollections(e.Name):

@@ -30,6 +30,8 @@ type iterator struct {
 	splatItem  *hclsyntax.AnonSymbolExpr
 	collection Node
 	isKey      bool
+	// isFiltered is true if a condition of the for expression may skip elements.
+	isFiltered bool
 	outer      *iterator
 }
 

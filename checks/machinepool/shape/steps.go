@@ -47,11 +47,14 @@ func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
 		if i, ok := numericIndex(s); ok && i < len(e.Exprs) {
 			return w.expand(a.At(e.Exprs[i]))
 		}
-	case *hclsyntax.ForExpr: // any key or index may select any element
-		return w.elements(a)
+	case *hclsyntax.ForExpr:
+		if attributeNameOf(s) != "" { // The keys are computed, so the map may not even have this one.
+			return a.asUnknown()
+		}
+		return w.selectedElements(a)
 	case *hclsyntax.SplatExpr:
 		if _, ok := numericIndex(s); ok {
-			return w.elements(a)
+			return w.selectedElements(a)
 		}
 	case *hclsyntax.FunctionCallExpr:
 		return w.stepIntoCall(a, e, s)
@@ -94,7 +97,7 @@ func (w *walker) stepIntoCall(a Alternative, e *hclsyntax.FunctionCallExpr, s hc
 		return w.mergedAttribute(a, e.Args, s)
 	}
 	if _, ok := numericIndex(s); ok && keepsElements(e.Name) {
-		return w.elements(a)
+		return w.selectedElements(a)
 	}
 	return []Alternative{a.At(&hclsyntax.RelativeTraversalExpr{Source: e, Traversal: hcl.Traversal{s}, SrcRange: e.Range()})}
 }
