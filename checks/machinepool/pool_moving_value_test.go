@@ -9,7 +9,22 @@ func TestMovingValues(t *testing.T) {
 		withImage = "triggers_replace = [var.kubernetes_version, data.aws_ami.node.id]"
 		pattern   = `"node-${local.release}-*"`
 		variables = "-- module/variables.tf --\n"
+		ownImage  = variables + "data \"aws_ami\" \"own\" {}\n"
 	)
+	triggeredBy := func(image string) string { return "triggers_replace = [var.kubernetes_version, " + image + "]" }
+	filteredBy := func(filters string) []string {
+		return []string{variables, variables + `data "aws_ami" "filtered" {
+  most_recent = true
+  dynamic "filter" {
+    for_each = ` + filters + `
+    content {
+      name   = filter.key
+      values = filter.value
+    }
+  }
+}
+`}
+	}
 	t.Run("aws", func(t *testing.T) {
 		testMutations(t, awsPool(), []mutation{
 			{name: "newest image in the trigger", old: trigger, new: withImage, want: moving},
@@ -18,6 +33,24 @@ func TestMovingValues(t *testing.T) {
 			{
 				name: "wildcard in a default", old: trigger, new: withImage, want: moving,
 				also: []string{pattern, `"${var.prefix}${local.release}"`, variables, variables + "variable \"prefix\" { default = \"node-*-\" }\n"},
+			},
+			{name: "fallback after an ID", old: trigger, new: triggeredBy("coalesce(data.aws_ami.own.id, data.aws_ami.node.id)"), also: []string{variables, ownImage}},
+			{name: "fallback after a text", old: trigger, new: triggeredBy(`coalesce("node-${local.release}", data.aws_ami.node.id)`)},
+			{
+				name: "fallback by a condition on an ID", old: trigger, also: []string{variables, ownImage},
+				new: triggeredBy("data.aws_ami.own.id != null ? data.aws_ami.own.id : data.aws_ami.node.id"),
+			},
+			{
+				name: "fallback after an optional attribute", old: trigger, also: []string{variables, ownImage}, want: moving,
+				new: triggeredBy("coalesce(data.aws_ami.own.kernel_id, data.aws_ami.node.id)"),
+			},
+			{
+				name: "pattern in an iterator", old: trigger, new: triggeredBy("data.aws_ami.filtered.id"), want: moving,
+				also: filteredBy(`{ name = ["node-${local.release}-*"] }`),
+			},
+			{
+				name: "exact name in an iterator, beside a pattern", old: trigger, new: triggeredBy("data.aws_ami.filtered.id"),
+				also: filteredBy(`{ name = ["node-${local.release}"], description = ["built by *"] }`),
 			},
 			{name: "only one match allowed", old: trigger, new: withImage, also: []string{"most_recent = true", "most_recent = false"}},
 			{name: "attribute that stays", old: trigger, new: "triggers_replace = [var.kubernetes_version, data.aws_ami.node.architecture]"},

@@ -43,12 +43,15 @@ func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []bloc
 	list := i.taintsOf(e, forEach)
 	name := iteratorName(dynamic)
 	if count == 0 || count > iterationLimit { // A count of 0 is unknown.
-		return []blockInstance{{e.bind(name, iteratorValue(list, list.element())), exists}}
+		bound := e.bind(name, iteratorValue(list, list.element()))
+		bound.forEach = forEach
+		return []blockInstance{{bound, exists}}
 	}
 
 	out := make([]blockInstance, count)
 	for k := range out {
 		bound := e.bind(name, iteratorValue(list, list.nth(k)))
+		bound.forEach = forEach
 		bound.concreteValue = func(s *module.Scope) cty.Value { return nthIterator(e.evaluate(s, forEach), k) }
 		out[k] = blockInstance{bound, exists}
 	}

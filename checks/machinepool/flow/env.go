@@ -17,6 +17,8 @@ type env struct {
 	splatItem *hclsyntax.AnonSymbolExpr
 	// concreteValue evaluates the name in a scope. It is nil if the value is unknown.
 	concreteValue func(*module.Scope) cty.Value
+	// forEach is the collection of the dynamic block that binds the name.
+	forEach hclsyntax.Expression
 	// iterations is the length of the unrolled loop that binds the name.
 	iterations int
 	outer      *env

@@ -113,7 +113,7 @@ func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExp
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {
-		if isKnownAndNotEmpty(e.evaluate(i.fixedInputsScope, a)) {
+		if isKnownAndNotEmpty(e.evaluate(i.fixedInputsScope, a)) || i.isNeverEmpty(a) {
 			return args[:n+1]
 		}
 	}

@@ -14,6 +14,10 @@ func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *
 	if c, ok := asBool(e.evaluate(i.fixedInputsScope, x.Condition)); ok {
 		return i.taintsOf(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
+	if c, ok := i.testsForEmptiness(x.Condition); ok {
+		// The condition still counts, because a plan does not know the ID of a resource that it replaces.
+		return i.taintsOf(e, ifElse(c, x.TrueResult, x.FalseResult)).withTaint(i.taintPassedByConditionOrIndex(i.taintsOf(e, x.Condition).totalTaint()))
+	}
 	if c, ok := i.assumedOutcome(x.Condition); ok {
 		return i.taintsOf(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}

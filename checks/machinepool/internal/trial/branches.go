@@ -18,8 +18,8 @@ import (
 // It splits the condition at !, && and ||, follows locals, and takes each undecided operand from the
 // run's assumptions. So var.x == "" and var.x != "" get opposite answers throughout a module.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	v, dependencies, _ := s.evaluateTracked(condition, names)   // a failure is unknown
-	if FullyKnown(v) && !dependencies.has(readsUserVariables) { // The condition is decided.
+	v, dependencies, _ := s.evaluateTracked(condition, names) // a failure is unknown
+	if FullyKnown(v) && (!dependencies.has(readsUserVariables) || s.isKnownForAnyUserVariables(condition)) {
 		return isCertainlyTrue(v)
 	}
 	if !s.run.chargeSteps(stepsPerBlock) { // The budget is used up.
@@ -45,6 +45,16 @@ func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalC
 	}
 
 	return s.assumeCondition(condition, v)
+}
+
+// isKnownForAnyUserVariables reports whether users cannot change a condition. Dependencies are recorded
+// for a whole local, so local.node.format == "ignition" seems to read var.size here:
+//
+//	node = { format = var.bootstrap_format, size = var.size }
+func (s *scope) isKnownForAnyUserVariables(condition hclsyntax.Expression) bool {
+	run := s.run.withUnknownUserVariables()
+	v, _ := s.inRun(run).evaluate(condition, emptyContext()) // Iterators may hold defaults, so they are unknown too.
+	return FullyKnown(v)
 }
 
 func isCertainlyTrue(v cty.Value) bool { return PartialToUnknown(v).RawEquals(cty.True) }

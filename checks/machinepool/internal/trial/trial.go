@@ -37,6 +37,9 @@ type Evaluator struct {
 	// usesUpperCaseStates reports whether the module spells the state of a machine as RUNNING.
 	usesUpperCaseStates func() bool
 
+	// withoutDefaults is the same Evaluator with userVariablesUnknown. It is created on first use.
+	withoutDefaults *Evaluator
+
 	// The remaining fields change results, so they are set only on an Evaluator with an empty cache.
 
 	// userVariablesUnknown disregards the defaults of user variables.
@@ -126,6 +129,16 @@ func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
 		}
 	}
 	return next
+}
+
+// withUnknownUserVariables starts a run with the same inputs that disregards the defaults of user variables.
+func (r *Run) withUnknownUserVariables() *Run {
+	e := r.evaluator
+	if e.withoutDefaults == nil {
+		e.withoutDefaults = e.withEmptyCache()
+		e.withoutDefaults.userVariablesUnknown = true
+	}
+	return e.withoutDefaults.Start(r.Inputs, r.Cloud)
 }
 
 func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
