@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/todo"
 )
 
 func outputRequired() Rule {
@@ -43,13 +44,35 @@ func missingOutputFinding(in *Input, want contract.Output, format string, args .
 	if want.Skeleton == "" {
 		return withAdvice(f, "declare the output "+want.Name)
 	}
-	text := "output \"" + want.Name + "\" {\n  value = " + in.placeholderOutputValue(want) + "\n}\n"
-	return withFix(f, "declare the output "+want.Name, fix.Append(in.fileOf(at), text))
+	value := in.firstOutputValue(want)
+	advice, comment := "declare the output "+want.Name, ""
+	if value == want.Skeleton && !in.skeletonIsFinal(want) {
+		advice += "; --fix adds only a placeholder"
+		comment = "  " + todo.Comment("The output "+want.Name+" is a placeholder. "+placeholderWork[want.Name]) + "\n"
+	}
+	text := "output \"" + want.Name + "\" {\n" + comment + "  value = " + value + "\n}\n"
+	return withFix(f, advice, fix.Append(in.fileOf(at), text))
 }
 
-// placeholderOutputValue returns a first value for a missing output. For replicas, it is the desired count of
+// placeholderWork says what must take the place of each output's skeleton.
+var placeholderWork = map[string]string{
+	contract.ProviderID: "Return the ID of the scaling group, if it has one.",
+	contract.Replicas:   "Return the desired capacity that the cloud reports.",
+	contract.Instances:  "Return one object with a provider_id for each instance.",
+	contract.Health:     "It is always unhealthy, so compute it from the state of the instances.",
+}
+
+// skeletonIsFinal reports whether an output needs no more than its skeleton. A pool of individual machines
+// has no ID of its own, and its size is var.replicas.
+func (in *Input) skeletonIsFinal(want contract.Output) bool {
+	pools := in.poolResources()
+	hasOnlyMachines := len(pools) > 0 && !slices.ContainsFunc(pools, isScalingGroup)
+	return hasOnlyMachines && (want.Name == contract.ProviderID || want.Name == contract.Replicas)
+}
+
+// firstOutputValue returns a first value for a missing output. For replicas, it is the desired count of
 // the only scaling group.
-func (in *Input) placeholderOutputValue(want contract.Output) string {
+func (in *Input) firstOutputValue(want contract.Output) string {
 	pools := in.poolResources()
 	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
 		return want.Skeleton

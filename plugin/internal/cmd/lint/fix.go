@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/todo"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -38,7 +39,27 @@ func (o *Options) fixModules(trees []*module.Tree, modules []*modulelint.Module)
 	if o.diff {
 		return modules, o.showDiff(files)
 	}
-	return fixed, o.writeFixes(files)
+	if err := o.writeFixes(files); err != nil {
+		return nil, err
+	}
+	o.listWorkLeft(fixed)
+	return fixed, nil
+}
+
+// listWorkLeft lists the placeholders that this or an earlier run has added. The contract allows their
+// values, so the report may have no finding about them.
+func (o *Options) listWorkLeft(modules []*modulelint.Module) {
+	var lines []string
+	for _, m := range modules {
+		for _, file := range m.Loaded.Files {
+			for _, item := range todo.Find(file.Source) {
+				lines = append(lines, fmt.Sprintf("work left: %s:%d: %s", file.Name, item.Line, item.Text))
+			}
+		}
+	}
+	for _, line := range lists.Distinct(lines) {
+		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(line))
+	}
 }
 
 // fixedFile is a file before and after the fixes.
