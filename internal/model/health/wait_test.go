@@ -70,6 +70,11 @@ func TestSymptomsFitTheirStep(t *testing.T) {
 		{steps.RemoveFinalizers, "failed to find ami", ""},
 		{steps.DeleteInstance, "RequestLimitExceeded", "a rate limit is reached"},
 		{steps.DeleteInstance, "AuthFailure", "the credentials are refused"},
+		{steps.Drain, "ConnectionDown", "Cluster API cannot reach the workload cluster"},
+		{steps.CreateInstance, "ConnectionDown", ""},
+		{steps.DeletionHooks, "ConnectionDown", ""},
+		{steps.DeleteInstance, "ConnectionDown", ""},
+		{steps.RemoveFinalizers, "Remote connection probe failed", ""},
 		{steps.JoinNode, "client rate limiter Wait returned an error: context deadline exceeded", ""},
 		{steps.PoolConditions, "The list of etcd members does not match the list of Machines and Nodes", "the members of etcd and the Machines differ"},
 	} {

@@ -98,6 +98,9 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		if err == nil {
 			err = r.judgeOn(runtime.GOOS, a)
 		}
+		if unfilled := unfilledText.Find(slices.Concat(a.Stdout, a.Stderr)); err == nil && unfilled != nil {
+			err = fmt.Errorf("the output keeps %q, which is a placeholder or an error of fmt", unfilled)
+		}
 		if err == nil && r.fitsWorker() {
 			err = followsAdvisedFlags(dir, command, a)
 		}

@@ -96,6 +96,10 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	})
 }
 
+// unfilledText matches a placeholder of ours, and what fmt prints for a wrong argument. It leaves out users'
+// variables and git's revisions, such as ${name}, {{name}} and @{upstream}.
+var unfilledText = regexp.MustCompile(`(?:^|[^${@^\\])\{[a-z][a-z ]*\}|%!\w?\(`)
+
 // invariants each find the words of a report that break them, or "". Their examples do break them.
 var invariants = []struct {
 	name       string
@@ -123,6 +127,16 @@ var invariants = []struct {
 			{body: "  fix: as for pin/skew above"},
 			{body: "  fix: follow the advice of pin/skew"},
 			{body: `  fix: follow the advice under "not evaluated"`},
+		},
+	},
+	{
+		name:       "no text keeps a placeholder or an error of fmt",
+		findBreach: func(r printedReport) string { return unfilledText.FindString(r.body) },
+		examples: []printedReport{
+			{body: "the error is in the logs{core logs}"},
+			{body: "lower {flag}"},
+			{body: "it has %!d(string=3) machines"},
+			{body: "it rolls%!(EXTRA int=3)"},
 		},
 	},
 	{

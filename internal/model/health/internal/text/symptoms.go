@@ -28,7 +28,8 @@ type KnownError struct {
 	OnlyCreation bool `json:"onlyCreation"`
 
 	Meaning string `json:"means"`
-	Fix     string `json:"fix"`
+	// Fix may have the placeholders of placeholders.go, such as {cluster}, unless the entry applies to pods.
+	Fix string `json:"fix"`
 }
 
 //go:embed symptoms.yaml
@@ -41,7 +42,7 @@ var KnownErrors = sync.OnceValue(func() []KnownError {
 		panic("symptoms.yaml: " + err.Error())
 	}
 	for i := range all {
-		all[i].Fix = strings.ReplaceAll(all[i].Fix, "{cluster}", clusterPlaceholder)
+		all[i].Fix = strings.ReplaceAll(all[i].Fix, "{", placeholderMark+"{")
 	}
 	return embedded.MustHaveEntries("symptoms.yaml", all)
 })

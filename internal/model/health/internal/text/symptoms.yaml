@@ -21,6 +21,9 @@
   fix: compact and defragment etcd, or raise its quota-backend-bytes; then run etcdctl alarm disarm
 - phrases: [remote connection probe failed, last successful probe at, connection to the workload cluster is down]
   codes: [ConnectionDown]
+  # Only these steps need the workload cluster. Deleting a cluster ends the connection, which then explains no other wait.
+  steps: [UpdateMachines, InitializeControlPlane, CreateMachine, BootstrapData, JoinNode, MachineConditions, Remediate,
+    Drain, DetachVolumes, DeleteNode, PoolConditions, CountMachines]
   means: Cluster API cannot reach the workload cluster
   fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificates have expired (status.certificatesExpiryDate of the control plane's Machines), renew those on the hosts; if the kubeconfig is refused, renew it if it has expired; else repair the API server or its endpoint; the error is in the logs{core logs}"
 
