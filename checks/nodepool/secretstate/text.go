@@ -61,7 +61,7 @@ func Alternatives(states []nodepool.State) string {
 }
 
 // Hazard returns a warning if CompletedDrift, which harms new machines, is one of several possible states.
-// Otherwise it returns "". If that is the only state, Brief already shows it.
+// Otherwise it returns "". If that is the only state, the risk is certain, and reports word it differently.
 func Hazard(states []nodepool.State) string {
 	if len(states) < 2 || !slices.Contains(states, nodepool.CompletedDrift) {
 		return ""

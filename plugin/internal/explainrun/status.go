@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // NodePoolStatus is what a watch keeps of an explained NodePool. Its Due is the next time at which the
@@ -62,8 +63,8 @@ func secretStateText(p *nodepool.Pool) string {
 	s := secretstate.Of(p)
 	hazard := secretstate.Hazard(s.States)
 	switch {
-	case p.State == nodepool.CompletedDrift && p.Hashes.Deployed.Set():
-		return s.Brief() + " (warning: do not leave the rollout stuck or paused: the token that new machines boot with is not renewed, and stops working within 11 hours)"
+	case explain.IsTokenAtRisk(p):
+		return s.Brief() + " (warning: " + explain.TokenWarning + ")"
 	case s.Alike && len(s.States) > 1:
 		return s.Brief() + " (" + secretstate.Alternatives(s.States) + ")"
 	case hazard != "":

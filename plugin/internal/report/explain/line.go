@@ -30,6 +30,8 @@ type Line struct {
 
 	// editPending is true if Status.UpToDate describes an earlier spec.
 	editPending bool
+	// tokenAtRisk is the result of IsTokenAtRisk.
+	tokenAtRisk bool
 	// candidates are the states that the pool may be in.
 	candidates   []nodepool.State
 	findings     []model.Finding
@@ -68,6 +70,7 @@ func nodePoolLine(p *nodepool.Pool) *Line {
 		upgradeType:        p.UpgradeType,
 		secretState:        secretstate.Of(p).Brief(),
 		editPending:        health.EditPending(p.Health()),
+		tokenAtRisk:        IsTokenAtRisk(p),
 		candidates:         p.Candidates,
 		findings:           p.Findings,
 		notEvaluated:       p.NotEvaluated,

@@ -26,10 +26,11 @@ type lineJSON struct {
 	// Why and Next are the cause and the advice for a pool that is not Healthy.
 	Why  []string `json:"why"`
 	Next []string `json:"next"`
-	// Now, SecretState, EditPending and Obstacle are missing in the shards of older releases.
+	// Now, SecretState, EditPending, TokenAtRisk and Obstacle are missing in the shards of older releases.
 	Now         time.Time `json:"now,omitzero"`
 	SecretState string    `json:"secrets,omitempty"`
 	EditPending bool      `json:"editPending,omitempty"`
+	TokenAtRisk bool      `json:"tokenAtRisk,omitempty"`
 	Obstacle    string    `json:"obstacle,omitempty"`
 }
 
@@ -50,6 +51,7 @@ func (l *Line) MarshalJSON() ([]byte, error) {
 		Now:         l.now,
 		SecretState: l.secretState,
 		EditPending: l.editPending,
+		TokenAtRisk: l.tokenAtRisk,
 	}
 	if l.Obstacle != nil {
 		out.Obstacle = l.Obstacle.Brief
@@ -81,6 +83,7 @@ func (l *Line) UnmarshalJSON(data []byte) error {
 	l.now = in.Now
 	l.secretState = in.SecretState
 	l.editPending = in.EditPending
+	l.tokenAtRisk = in.TokenAtRisk
 	if in.Obstacle != "" {
 		l.Obstacle = &health.Obstacle{Brief: in.Obstacle}
 	}

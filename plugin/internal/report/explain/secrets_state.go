@@ -60,10 +60,18 @@ func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	return what + " Nodes get the new payload with your next edit of the pool's configuration or release."
 }
 
+// IsTokenAtRisk reports whether the operator has stopped renewing the token that a NodePool's new machines boot with.
+func IsTokenAtRisk(p *nodepool.Pool) bool {
+	return p.State == nodepool.CompletedDrift && p.Hashes.Deployed.Set()
+}
+
+// TokenWarning is the short warning for such a NodePool.
+const TokenWarning = "do not leave the rollout stuck or paused: the token that new machines boot with is not renewed, and stops working within 11 hours"
+
 // completedDriftText says what is at risk in CompletedDrift. Unless the user has given the operator's current
 // hash, that state is inferred from signs which can outlast it.
 func completedDriftText(p *nodepool.Pool) string {
-	if p.State != nodepool.CompletedDrift || !p.Hashes.Deployed.Set() {
+	if !IsTokenAtRisk(p) {
 		return ""
 	}
 

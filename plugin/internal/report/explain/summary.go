@@ -35,7 +35,7 @@ func healthCountsText(byHealth map[health.Health]int) string {
 
 // footer returns the paragraphs below the table: footnotes, and summaries of many pools.
 func footer(lines []*Line, style display.Style) []string {
-	out := slices.Concat(stateFootnotes(lines), uncertainSecretsWarning(lines, style.Limit))
+	out := slices.Concat(stateFootnotes(lines), secretsWarnings(lines, style.Limit))
 	if len(lines) > ManyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(clustersWithIssues(lines, style.Limit), "none"),
@@ -44,10 +44,17 @@ func footer(lines []*Line, style display.Style) []string {
 	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
 		out = append(out, "OPERATOR: whether the HyperShift operator rolls nodes or defers the rollout when a change in the management cluster alters the nodes' payload.")
 	}
-	if notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
-		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
+	return append(out, noteParagraphs(lines, style.Limit)...)
+}
+
+// noteParagraphs returns one paragraph for each distinct note of the pools. Limit 0 shows all.
+func noteParagraphs(lines []*Line, limit int) []string {
+	notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes }))
+	paragraphs := lists.Map(notes, func(note string) string { return display.Sentence("note: " + display.Clean(note)) })
+	if limit == 0 || len(paragraphs) <= limit+1 {
+		return paragraphs
 	}
-	return out
+	return append(paragraphs[:limit], "Not shown: "+display.Count(len(notes)-limit, "more note")+" (--limit 0 lists all).")
 }
 
 // totalsText counts the pools, the findings and the checks that lacked input, and says how to see more. A pipe
@@ -178,22 +185,24 @@ func stateFootnotes(lines []*Line) []string {
 	return notes
 }
 
-// uncertainSecretsWarning returns one paragraph for the other NodePools, if one of their possible states puts
-// their ignition Secrets at risk. A mere manifest allows any state, so it gets no warning.
-func uncertainSecretsWarning(lines []*Line, limit int) []string {
-	var poolsAtRisk []string
-	var hazard string
-	for _, l := range lines {
-		if l.showsOneOfSeveralStates() || l.Reason() == health.Manifest {
-			continue
-		}
-		if text := secretstate.Hazard(l.candidates); text != "" {
-			hazard = text
-			poolsAtRisk = append(poolsAtRisk, l.Namespace+"/"+l.Name)
-		}
+// secretsWarnings returns one paragraph for each risk to the ignition Secrets, which names the NodePools at risk.
+func secretsWarnings(lines []*Line, limit int) []string {
+	atRisk := lists.Filter(lines, func(l *Line) bool { return secretsHazard(l) != "" })
+	return lists.Map(lists.GroupBy(atRisk, secretsHazard), func(same []*Line) string {
+		names := display.SomeOf(same, limit, func(l *Line) string { return l.Namespace + "/" + l.Name })
+		return "Warning: for " + names + ", " + secretsHazard(same[0]) + "."
+	})
+}
+
+// secretsHazard returns a warning if the state of a NodePool puts its ignition Secrets at risk, or may do so.
+func secretsHazard(l *Line) string {
+	switch {
+	case l.tokenAtRisk:
+		return TokenWarning
+	case l.showsOneOfSeveralStates(): // A footnote names the other states.
+		return ""
+	case l.Reason() == health.Manifest: // A mere manifest allows any state.
+		return ""
 	}
-	if len(poolsAtRisk) == 0 {
-		return nil
-	}
-	return []string{"Warning: for " + display.Some(poolsAtRisk, limit) + ", " + hazard + "."}
+	return secretstate.Hazard(l.candidates)
 }

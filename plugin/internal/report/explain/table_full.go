@@ -3,6 +3,7 @@ package explain
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
@@ -24,7 +25,7 @@ func (t table) columnsWithHeaders() []column {
 	describesManifests := !t.report.ShowLabels && allManifests(t.lines)
 
 	return slices.Concat(
-		t.nameColumns(),
+		t.nameColumns(t.mixesNodePoolsAndOthers() || kindsShareName(t.lines)),
 		[]column{newColumn("HEALTH", t.healthCell)},
 		t.stateColumns(),
 		[]column{t.onUpgradeColumn()},
@@ -43,7 +44,7 @@ func (t table) columnsWithHeaders() []column {
 
 func (t table) columnsForScripts() []column {
 	return slices.Concat(
-		t.nameColumns(),
+		t.nameColumns(t.mixesNodePoolsAndOthers()),
 		t.stateColumns(),
 		t.issueColumns(),
 		t.wideColumns(),
@@ -56,11 +57,22 @@ func (t table) columnsForScripts() []column {
 	)
 }
 
-func (t table) nameColumns() []column {
+func (t table) mixesNodePoolsAndOthers() bool { return t.hasNodePools && t.hasClusterAPIPools }
+
+// kindsShareName reports whether only the kind tells two pools apart, as when a control plane and a
+// MachineDeployment are both named after their cluster.
+func kindsShareName(lines []*Line) bool {
+	sameName := lists.GroupBy(lines, func(l *Line) [3]string { return [3]string{l.Context, l.Namespace, l.Name} })
+	return slices.ContainsFunc(sameName, func(same []*Line) bool {
+		return slices.ContainsFunc(same, func(l *Line) bool { return l.Kind != same[0].Kind })
+	})
+}
+
+func (t table) nameColumns(showsKind bool) []column {
 	return []column{
 		newColumn("CONTEXT", contextCell).onlyIf(t.report.Contexts),
 		newColumn("NAMESPACE", namespaceCell),
-		textColumn("KIND", func(l *Line) string { return l.Kind }).onlyIf(t.hasNodePools && t.hasClusterAPIPools),
+		textColumn("KIND", func(l *Line) string { return l.Kind }).onlyIf(showsKind),
 		newColumn("NAME", t.nameCell),
 		newColumn("CLUSTER", clusterCell),
 	}

@@ -94,3 +94,12 @@ func TestCauseOfAStuckPoolIsNotCut(t *testing.T) {
 	assert.NotContains(t, doc.Text(display.Style{Width: 80, Wide: true}), "...")
 	assert.NotContains(t, doc.Text(display.Style{}), "\n ", "a pipe gets one line for each pool")
 }
+
+func TestEachNoteHasItsOwnParagraph(t *testing.T) {
+	doc := demo(t, "md/shop-web", "kcp/pay-cp")
+	doc.ClusterPools[0].Health().Assessment.Notes = []string{"it lacks a host: kubectl get hosts", "it is old", "it is slow", "it is large"}
+	doc.Seal()
+
+	assert.Contains(t, doc.Text(display.Style{}), "\n\nNote: it lacks a host: kubectl get hosts\n\nNote: it is old.\n\nNote: it is slow.\n\n")
+	assert.Contains(t, doc.Text(display.Style{Limit: 2}), "\n\nNote: it is old.\n\nNot shown: 2 more notes (--limit 0 lists all).\n")
+}

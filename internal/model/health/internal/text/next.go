@@ -79,7 +79,7 @@ func startOfRollout(plan Plan) string {
 func machinesLeft(plan Plan) []string {
 	var left []string
 	if plan.InPlace > 0 {
-		left = append(left, machinesAre(plan.InPlace)+" updated in place")
+		left = append(left, machinesAre(plan.InPlace)+" still to be updated in place")
 	}
 	if plan.Replaced > 0 {
 		left = append(left, machinesAre(plan.Replaced)+" still to be replaced")
