@@ -13,7 +13,7 @@ func versionChangeRolls() model.Rule[*Input] {
 			Title: "Changing the version of a MachinePool replaces its instances",
 			Why: "With the Cluster API Terraform provider (CAPTF), a new Kubernetes version makes the pool's Terraform module replace all " +
 				"instances. These instances have no Machine objects, so Cluster API does not drain their Nodes first, and Pods stop without being " +
-				"evicted. With another infrastructure provider, that provider decides whether the Nodes are drained.",
+				"evicted. The rule does not apply to other infrastructure providers, because each of them decides what a new version does to its instances.",
 			Fix: "If your workloads need a drain, use the cloud's lifecycle hooks or run a termination handler, so that each Node is drained " +
 				"before its instance is deleted.",
 			Source: "CAPTF MachinePool role, Lifecycle",
@@ -27,7 +27,7 @@ func versionChangeRolls() model.Rule[*Input] {
 func checkVersionChangeRolls(in *Input, out *model.Sink) {
 	for _, p := range in.indexed().pools {
 		version := p.template.Get("version")
-		if p.declaredIn != inMachinePool || !version.Exists() {
+		if p.declaredIn != inMachinePool || p.usesOtherProvider() || !version.Exists() {
 			continue
 		}
 		old := in.baseObject(p.object)
@@ -39,11 +39,8 @@ func checkVersionChangeRolls(in *Input, out *model.Sink) {
 		if before == "" || strings.TrimPrefix(before, "v") == strings.TrimPrefix(version.Text(), "v") {
 			continue
 		}
-		effect := "The pool's instances are replaced, and Cluster API does not drain their Nodes first"
-		if p.usesOtherProvider() {
-			effect = "Expect the pool's instances to be replaced; the controller of " + p.infraKind + " decides whether their Nodes are drained first"
-		}
-		out.Report(p.newFinding(version, "the Kubernetes version changes from %s to %s. %s", before, version.Text(), effect))
+		out.Report(p.newFinding(version, "the Kubernetes version changes from %s to %s. "+
+			"The pool's instances are replaced, and Cluster API does not drain their Nodes first", before, version.Text()))
 	}
 }
 
