@@ -239,3 +239,30 @@ func TestRoomOnHardware(t *testing.T) {
 		assert.Regexp(t, test.want, upgrade(t, "TinkerbellMachineTemplate", sample.Workers{}.YAML(), others...), name)
 	}
 }
+
+func TestRoomOnHetzner(t *testing.T) {
+	const (
+		kind   = "HetznerBareMetalMachineTemplate"
+		noRoom = "needs 5 matching HetznerBareMetalHosts to replace its machines, but there are only 4"
+	)
+	host := func(name, rack, rest string) string {
+		return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "HetznerBareMetalHost", name, "  labels: {rack: "+rack+"}\n"+rest+"\n")
+	}
+
+	for name, test := range map[string]struct{ spare, want string }{
+		"it is free":                 {host("spare", "a", "spec: {maintenanceMode: false}"), "^$"},
+		"it has another label":       {host("spare", "b", "spec: {}"), noRoom},
+		"it is in maintenance":       {host("spare", "a", "spec: {maintenanceMode: true}"), noRoom},
+		"it has an error":            {host("spare", "a", "spec: {status: {errorMessage: no disk}}"), noRoom},
+		"it has an error in v1beta2": {host("spare", "a", "status: {errorType: permanent error}"), noRoom},
+		"it is being deprovisioned":  {host("spare", "a", "spec: {status: {provisioningState: deprovisioning}}"), "^$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			others := []string{infraTemplate(kind, "prod-md-0", "{hostSelector: {matchLabels: {rack: a}}}"), test.spare}
+			for i := range 4 {
+				others = append(others, host(fmt.Sprint("used-", i), "a", "spec: {consumerRef: {name: a}}"))
+			}
+			assert.Regexp(t, test.want, upgrade(t, kind, sample.Workers{}.YAML(), others...))
+		})
+	}
+}

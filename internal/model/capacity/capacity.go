@@ -15,6 +15,7 @@ const NoteID = "capacity"
 var (
 	BareMetalHostKind   = model.GroupKind{Group: wellknown.Metal3Group, Kind: "BareMetalHost"}
 	HardwareKind        = model.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
+	HetznerHostKind     = model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: "HetznerBareMetalHost"}
 	Metal3PoolKind      = model.GroupKind{Group: wellknown.Metal3IPAMGroup, Kind: "IPPool"}
 	InClusterIPPoolKind = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
 	GlobalPoolKind      = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
@@ -22,7 +23,7 @@ var (
 
 // The same kinds, by what a machine takes from them.
 var (
-	HostKinds    = []model.GroupKind{BareMetalHostKind, HardwareKind}
+	HostKinds    = []model.GroupKind{BareMetalHostKind, HardwareKind, HetznerHostKind}
 	AddressKinds = []model.GroupKind{Metal3PoolKind, InClusterIPPoolKind, GlobalPoolKind}
 )
 

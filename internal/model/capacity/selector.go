@@ -53,7 +53,7 @@ func (s Selector) Matches(host *Host) bool {
 
 func (s Selector) String() string { return strings.Join(lists.Map(s, labels.Selector.String), " or ") }
 
-// labelSelector parses Metal3's hostSelector or a LabelSelector, whose operators are spelled differently.
+// labelSelector parses the hostSelector of Metal3 and Hetzner, or a LabelSelector, whose operators are spelled differently.
 func labelSelector(data any) (_ labels.Selector, valid bool) {
 	fields, _ := data.(map[string]any)
 	var requirements []labels.Requirement

@@ -73,6 +73,11 @@ claims:
     hostSelector: hardwareAffinity
     hostKind: Hardware
 
+  # syself/cluster-api-provider-hetzner, pkg/services/baremetal/baremetal/baremetal.go
+  HetznerBareMetalMachineTemplate:
+    hostSelector: hostSelector
+    hostKind: HetznerBareMetalHost
+
   # kubernetes-sigs/cluster-api-provider-vsphere, api/govmomi
   VSphereMachineTemplate:
     addresses: [network.devices.*.addressesFromPools.*]

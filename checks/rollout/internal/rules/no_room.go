@@ -18,11 +18,11 @@ var noRoom = Rule{Meta: model.Meta{
 	ID: "rollout/no-room", Severity: model.Warning,
 	Title: "A rollout or a scale-up needs more hosts or IP addresses than are available",
 	Why: "By default, a rollout creates a new machine before it deletes an old one, so it needs a spare host and a spare IP address. " +
-		"If every matching BareMetalHost, Tinkerbell Hardware or address of an in-cluster IP pool is in use, the new machine waits forever. The same happens if you scale a pool beyond the available hosts or addresses. " +
+		"If every matching BareMetalHost, HetznerBareMetalHost, Tinkerbell Hardware or address of an in-cluster IP pool is in use, the new machine waits forever. The same happens if you scale a pool beyond the available hosts or addresses. " +
 		"One spare host or address is enough, even with a higher maxSurge. Hosts and addresses that other pools use do not count as available. " +
 		"The rule reports nothing unless the pool's hosts or IP pool are in your manifests or in the base (the state before the change).",
 	Fix:    "Add a host or an IP address. Alternatively, if the cluster can do without one node, let the rollout delete an old machine first: set maxSurge: 0 and maxUnavailable: 1 in a MachineDeployment, or maxSurge: 0 in a control plane of at least 3 machines.",
-	Source: "the rollout strategies of Cluster API and its control plane providers; the allocators of Metal3 and of the in-cluster IPAM provider",
+	Source: "the rollout strategies of Cluster API and its control plane providers; the allocators of Metal3, of the Hetzner provider and of the in-cluster IPAM provider",
 	Fails:  sample.Update(exampleOnBareMetal("v1.32.4", 3), exampleOnBareMetal("v1.32.1", 3)),
 	Passes: sample.Update(exampleOnBareMetal("v1.32.4", 4), exampleOnBareMetal("v1.32.1", 4)),
 }, Check: func(change *compare.Change, out *model.Sink) {

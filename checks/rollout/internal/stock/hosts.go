@@ -18,6 +18,7 @@ type hostKind struct {
 var hostKinds = []hostKind{
 	{GroupKind: capacity.BareMetalHostKind, plural: "BareMetalHosts"},
 	{GroupKind: capacity.HardwareKind, plural: "Hardware objects", anyNamespace: true},
+	{GroupKind: capacity.HetznerHostKind, plural: "HetznerBareMetalHosts"},
 }
 
 // searchNamespace returns where a machine of the given namespace looks for hosts, or "" for everywhere.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -43,7 +43,7 @@ func (c *objectChange) isHarmlessField(f field) bool {
 		return setsReplicas(f) || c.isHarmlessMachineSetField(f)
 	}
 	switch gk := c.object().GroupKind(); {
-	case kinds.IsHost(gk), gk == hetznerHost:
+	case kinds.IsHost(gk), gk == capacity.HetznerHostKind: // Hetzner reads the disk hints only to choose, register and install a host.
 		return f.within(harmlessInHost)
 	case manifest.MakesSecret(gk):
 		return f.within(harmlessInSecretGenerator)
@@ -137,9 +137,6 @@ var (
 	})
 	harmlessInSecretGenerator = patterns("spec.refreshInterval", "spec.template.metadata", "spec.target.template.metadata")
 )
-
-// hetznerHost is a server whose provider reads the disk hints only to choose, register and install it.
-var hetznerHost = model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: "HetznerBareMetalHost"}
 
 func patternsBelow(prefix string, fields []string) []pattern {
 	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)
