@@ -84,3 +84,60 @@ func TestByContract(t *testing.T) {
 	require.NoError(t, err)
 	assert.NotEmpty(t, reasons.Unsure)
 }
+
+func TestEditsNameTheSettingsOfTalosPatches(t *testing.T) {
+	const field = "spec.controlPlaneConfig.controlplane."
+	for _, test := range []struct {
+		name, old, changed string
+		want               []string
+		wantKey            string
+	}{
+		{
+			name:    "further settings follow the other causes",
+			old:     `strategicPatches: ["machine: {a: 1, b: 1}"], talosVersion: v1.10`,
+			changed: `strategicPatches: ["machine: {b: 2}"], talosVersion: v1.11`,
+			want:    []string{"strategicPatches: machine.a removed", "talosVersion v1.10 -> v1.11", "strategicPatches: machine.b changed"},
+			wantKey: "strategicPatches changed, and more",
+		},
+		{
+			name:    "several settings are one cause in a baseline",
+			old:     `data: "machine: {a: 1, b: 1}"`,
+			changed: `data: "machine: {a: 2, b: 2}"`,
+			want:    []string{"data: machine.a changed", "data: machine.b changed"},
+			wantKey: "data changed",
+		},
+		{
+			name:    "two edits of one operation",
+			old:     `configPatches: [{op: add, path: /machine/env, value: {a: 1, b: 1}}]`,
+			changed: `configPatches: [{op: add, path: /machine/env, value: {a: 2, b: 2}}]`,
+			want:    []string{"configPatches[0]: machine.env.a changed", "configPatches[0]: machine.env.b changed"},
+			wantKey: "configPatches[0].value.a changed, and more",
+		},
+		{
+			name:    "an operation is removed before an edited one",
+			old:     `configPatches: [{op: add, path: /a, value: {b: 1}}, {op: add, path: /c, value: 1}]`,
+			changed: `configPatches: [{op: add, path: /c, value: 2}]`,
+			want:    []string{"configPatches[0]: c changed", "configPatches[0]: a.b removed"},
+			wantKey: "configPatches[0].value changed, and more",
+		},
+		{
+			name:    "a snapshot has only an excerpt",
+			old:     `strategicPatches: ["machine: {a: 1}"]`,
+			changed: `strategicPatches: ["# rollout-pin.dev/left-out:0a\n---\n{}"]`,
+			want:    []string{"strategicPatches changed"},
+			wantKey: "strategicPatches changed",
+		},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			withConfig := func(fields string) string { return talos("controlPlaneConfig: {controlplane: {" + fields + "}}") }
+			got, _ := one(t, withConfig(test.changed), withConfig(test.old))
+
+			var edits []string
+			for _, edit := range got.Edits() {
+				edits = append(edits, strings.TrimPrefix(edit.Describe(), field))
+			}
+			assert.Equal(t, test.want, edits)
+			assert.Equal(t, field+test.wantKey, got.CauseKey())
+		})
+	}
+}

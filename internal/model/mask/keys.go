@@ -1,6 +1,10 @@
 package mask
 
-import "strings"
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
 
 // KeyHasCredential reports whether a map key has a credential besides the tokens that DigestTokens replaces, as
 // password=x and a URL with a password do. Unlike a token, such a secret may be easy to guess.
@@ -27,4 +31,17 @@ type Keys struct {
 func (k Keys) IsSecret(key string) bool {
 	key = DigestTokens(key)
 	return Report(key) != key || k.Secrets.Contains(key) || k.MaskVariables(key) != key
+}
+
+// plainKey matches the name of a field, flag, label or sysctl, and a registry's address without a user.
+var plainKey = regexp.MustCompile(`^(?:\*|\$patch|[\w./-]{1,120}|[\w.-]{1,120}\.[\w-]{1,20}:\d{1,5})$`)
+
+// IsPrintableKey reports whether a key can be shown although its value is hidden. A key can be a secret too, as
+// in a registry's address with a password, so it must be a plain name of which no part looks generated.
+func IsPrintableKey(key string) bool {
+	if !plainKey.MatchString(key) || ContainsSecret(key) || Report(key) != key {
+		return false
+	}
+	parts := strings.FieldsFunc(key, func(r rune) bool { return r == '.' || r == '/' })
+	return !slices.ContainsFunc(parts, func(part string) bool { return uuid.MatchString(part) || isGeneratedWord(part) })
 }

@@ -33,6 +33,29 @@ type PatchSource struct {
 
 func (s PatchSource) isInline() bool { return len(s.Files) == 0 }
 
+// InlinePatchFields returns the paths of the fields in which a kind holds patches for a machine's configuration,
+// such as spec.strategicPatches in a TalosConfig.
+func InlinePatchFields(kind string) []string {
+	r := newReaderForKindOrTemplate(kind, nil)
+	if r == nil {
+		return nil
+	}
+
+	var fields []string
+	for _, sources := range r.config.Documents {
+		for _, source := range sources {
+			if source.isInline() {
+				fields = append(fields, joinFields(r.specPath, joinFields(r.config.Root, source.Field)))
+			}
+		}
+	}
+	slices.Sort(fields)
+	return fields
+}
+
+// ParsePatches returns the YAML documents of a patch. parsedAll is false if one is invalid or plain text.
+func ParsePatches(text string) (documents []any, parsedAll bool) { return PatchSource{}.parse(text) }
+
 // document returns the named configuration file with the object's patches applied, so that the flags in
 // it can be checked. A patch that cannot be read is skipped, and noted in r.unreadable.
 func (r *argumentReader) document(name string) *configFile {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -19,6 +20,7 @@ func (source editedObject) cause(e edit) Cause {
 	c := Cause{Path: e.value().Path(), Position: source.new.At(e.at)}
 	object := source.objectWith(e)
 	c.Field = keyedPath(object, c.Path)
+	c.patchEdits = wording.NewPatchEdits(source.editsInPatch(e))
 	if mask.IsSensitiveField(source.new.Group(), source.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
 		c.From = maskIfPresent(e.old)
 		c.To = maskIfPresent(e.new)

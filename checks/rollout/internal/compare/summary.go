@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -45,7 +46,7 @@ func (c Cause) Describe() string {
 //
 // If the name ends in a content hash, as here, a tool wrote it and the user edited the content, so only
 // the content is listed. Otherwise only the name is. A Kubernetes version comes first, unless the pool
-// is deleted.
+// is deleted. An edit of a Talos patch is listed as the settings that differ in it.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
 	for i, c := range r.Because {
@@ -60,6 +61,7 @@ func (r Rollout) Edits() []Cause {
 		}
 	}
 
+	edits = expandPatchEdits(edits)
 	if i := slices.IndexFunc(edits, isVersion); i > 0 && r.How != Deleted {
 		return slices.Concat(edits[i:i+1], edits[:i], edits[i+1:])
 	}
@@ -78,6 +80,7 @@ func leadingTemplateEdits(causes []Cause) []Cause {
 func withTemplateKind(c Cause) Cause {
 	kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ") // Via is "Kind name" of the template
 	c.Field = kind + " " + cmp.Or(c.Field, c.Path)
+	c.patchEdits = wording.NewPatchEdits(withPathPrefix(kind+" ", wording.PatchEditsOf(c)))
 	c.Inside = false
 	return c
 }

@@ -30,12 +30,14 @@ func (c TemplateChange) String() string {
 
 // templateChanges compares the templates that are generated for one pool before and after the change.
 func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
-	var out []TemplateChange
+	var fields, inPatches []TemplateChange
 	for _, ref := range slices.Sorted(maps.Keys(after.Templates)) {
-		out = append(out, t.changesBelow(before.Templates[ref], after.Templates[ref], "spec")...)
+		fields = append(fields, t.changesBelow(before.Templates[ref], after.Templates[ref], "spec")...)
+		inPatches = append(inPatches, changesInPatches(before.Templates[ref], after.Templates[ref])...)
 	}
-	// A KubeadmControlPlane has no bootstrap template, and holds that configuration itself.
-	return append(out, t.changesBelow(before.Object, after.Object, "spec", "kubeadmConfigSpec")...)
+	// A control plane has no bootstrap template, and holds that configuration itself.
+	fields = append(fields, t.changesBelow(before.Object, after.Object, "spec", "kubeadmConfigSpec")...)
+	return slices.Concat(fields, inPatches, changesInPatches(before.Object, after.Object))
 }
 
 // changesBelow lists the differences at or below a path of two generated objects.

@@ -158,4 +158,6 @@ type Cause struct {
 	Via []string `json:"via,omitempty"`
 	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`
+	// patchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.
+	patchEdits
 }

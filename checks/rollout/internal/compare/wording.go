@@ -2,9 +2,9 @@ package compare
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Label names the pool within its Cluster: "control plane", or the name of its topology entry or object.
@@ -51,11 +51,13 @@ func (r Rollout) isExplainedByWhy() bool {
 	return r.Why != "" && (r.How == Deleted || r.Kind == "NodePool")
 }
 
-func (r Rollout) hasSeveralCauses() bool { return len(r.Because)-len(r.Inside()) > 1 }
+func (r Rollout) hasSeveralCauses() bool {
+	return len(lists.Filter(r.Because, func(c Cause) bool { return !c.Inside })) > 1
+}
 
 // Inside returns the causes that are differences between an old template and its replacement.
 func (r Rollout) Inside() []Cause {
-	return slices.DeleteFunc(slices.Clone(r.Because), func(c Cause) bool { return !c.Inside })
+	return expandPatchEdits(lists.Filter(r.Because, func(c Cause) bool { return c.Inside }))
 }
 
 // String is the change in a few words: "spec.version v1.31.4 -> v1.32.1".

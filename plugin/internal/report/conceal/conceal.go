@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Find collects pointers to all printable strings of a report, so that secrets in them can be overwritten in
@@ -29,6 +30,8 @@ func Find(roots ...any) *Texts {
 type Texts struct {
 	all          []*string
 	valueChanges []valueChange
+	// showsPatchKeys is true if a cause names keys from inside a patch, which is itself the value of a field.
+	showsPatchKeys bool
 	// seen keeps the walk from following a pointer twice.
 	seen map[visited]bool
 	// printed caches printedFields.
@@ -60,8 +63,8 @@ func (t *Texts) Replace(hide func(string) string) {
 	}
 }
 
-// ShowsChangedValues reports whether the document shows the old or new value of a changed field.
-func (t *Texts) ShowsChangedValues() bool { return len(t.valueChanges) > 0 }
+// ShowsChangedValues reports whether the document shows the old or new value of a changed field, or a part of it.
+func (t *Texts) ShowsChangedValues() bool { return len(t.valueChanges) > 0 || t.showsPatchKeys }
 
 // Redact hides secret values. If the old or the new value of a field is secret, it hides both.
 func (t *Texts) Redact(s *mask.Secrets) {
@@ -171,6 +174,13 @@ func (t *Texts) walkStruct(v reflect.Value) {
 		fields = printedFields(v.Type())
 		t.printed[v.Type()] = fields
 	}
+	if v.Type() == reflect.TypeFor[rollout.Cause]() && v.CanInterface() { // Reflection cannot write to its unexported edits.
+		cause, _ := v.Interface().(rollout.Cause)
+		edits := wording.PatchEditsOf(cause)
+		t.showsPatchKeys = t.showsPatchKeys || len(edits) > 0
+		t.walk(reflect.ValueOf(edits))
+	}
+
 	var from, to *string
 	for _, field := range fields {
 		switch field.name {
