@@ -21,6 +21,10 @@ type editInJSON struct {
 	Via            []string
 }
 
+func (e editInJSON) isInsideTemplate(name string) bool {
+	return len(e.Via) == 1 && strings.HasSuffix(e.Via[0], " "+name)
+}
+
 type poolInJSON struct {
 	Rolls, How, Due, Allowed, Reason string
 	UnderWay                         bool
@@ -52,6 +56,9 @@ func readReasons(t *testing.T, file string) []reason {
 				reasons = append(reasons, edit.Via)
 			case endsInHash.MatchString(edit.From) && endsInHash.MatchString(edit.To) && i+1 < len(p.Because):
 				// A tool has derived this name from the edits that follow.
+			case i+1 < len(p.Because) && p.Because[i+1].isInsideTemplate(edit.To):
+				// The differences of the two templates follow, so the comment may leave out their names.
+				reasons = append(reasons, reason{edit.Path})
 			default:
 				key := lastKey.FindString(listItem.ReplaceAllString(edit.Path, ""))
 				reasons = append(reasons, reason{key, strings.TrimPrefix(edit.To, wording.HiddenValue)})

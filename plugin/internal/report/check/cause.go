@@ -44,6 +44,19 @@ func isEditOfViaTemplate(c rollout.Cause) bool {
 	return strings.HasPrefix(c.Field, kind+" ")
 }
 
+// namesTemplate reports whether an edit points a pool to another machine or bootstrap template.
+func namesTemplate(edit rollout.Cause) bool {
+	fields := []string{".infrastructureRef.name", ".configRef.name", ".infrastructureTemplate.name"}
+	return len(edit.Via) == 0 && slices.ContainsFunc(fields, func(field string) bool { return strings.HasSuffix(edit.Path, field) })
+}
+
+// isFollowedByDifferences reports whether an edit names another template, and the pool's causes say how that
+// differs from the old one. They do not if the input lacks one of the two, or if both have the same content.
+func isFollowedByDifferences(r rollout.Rollout, edit rollout.Cause) bool {
+	i := slices.IndexFunc(r.Because, func(c rollout.Cause) bool { return !c.Inside && c.Path == edit.Path && c.To == edit.To })
+	return i >= 0 && i+1 < len(r.Because) && r.Because[i+1].Inside
+}
+
 // templateDifferences returns the differences between a pool's old and new machine templates (Inside),
 // except those that are already listed as its causes (Edits).
 func templateDifferences(r rollout.Rollout) []rollout.Cause {

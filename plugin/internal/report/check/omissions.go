@@ -42,7 +42,7 @@ func OmissionsOf(v *Verdict, c document.Context, shown []Fact) Omissions {
 
 		trace := s.traceCauses(c)
 		effects := lists.Map(trace.effects, func(e templateEffect) Fact { return e.fact })
-		for _, f := range slices.Concat(trace.edits, trace.differences, effects, trace.remarks) {
+		for _, f := range slices.Concat(trace.edits, trace.differences, effects, trace.newNames, trace.remarks) {
 			if !isShown[f.statement] {
 				isShown[f.statement] = true
 				omitted.Causes = append(omitted.Causes, f)

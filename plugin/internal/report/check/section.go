@@ -56,6 +56,7 @@ func (s Section) Facts(c document.Context) []Fact {
 			firstFacts(trace.carriers, limit),
 			firstFacts(trace.differences, causeLimit(c.Style)),
 			firstFacts(effectExamples(trace.effects), limit),
+			firstFacts(trace.newNames, causeLimit(c.Style)),
 			firstFacts(trace.remarks, causeLimit(c.Style)),
 		)
 		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
@@ -86,12 +87,16 @@ type causeTrace struct {
 	differences []Fact
 	// effects are what differs in the templates that a topology generates. They have duplicates.
 	effects []templateEffect
+	// newNames are the edits that point a pool to another template, if the report has no difference to show
+	// for them. Each pool may have its own, so they have their own limit, and follow the other causes.
+	newNames []Fact
 	// remarks are the reasons of a NodePool that roll no node, such as a new timeout or a pause.
 	remarks []Fact
 }
 
 func (s Section) traceCauses(c document.Context) causeTrace {
 	var trace causeTrace
+	var renames []Fact // They end the edits, and so stand next to the differences that explain them.
 	for _, r := range s.Pools {
 		if effects := s.nodePoolEffects.of(r); len(effects) > 0 {
 			causes, remarks := nodePoolFacts(c, r, effects, s.pending.positionOf(r))
@@ -106,7 +111,15 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 
 		for _, edit := range r.Edits() {
 			text, carrier := describeCause(r, edit)
-			trace.edits = append(trace.edits, newFact(c, text, edit.Position, edit))
+			switch fact := newFact(c, text, edit.Position, edit); {
+			case isFollowedByDifferences(r, edit): // They say more than the names, so many pools share one line.
+				fact.statement = edit.Path + " changes"
+				renames = append(renames, fact)
+			case namesTemplate(edit):
+				trace.newNames = append(trace.newNames, fact)
+			default:
+				trace.edits = append(trace.edits, fact)
+			}
 
 			carrierRepeatsText := isEditOfViaTemplate(edit)
 			if carrier != "" && (c.Style.Wide || !carrierRepeatsText) {
@@ -124,8 +137,9 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 		trace.effects = append(trace.effects, templateEffects(r, r.Edits())...)
 	}
 	return causeTrace{
-		edits: mergeEqualFacts("cause", trace.edits), carriers: mergeEqualFacts("through", trace.carriers),
-		differences: mergeEqualFacts("template", trace.differences), effects: trace.effects, remarks: mergeEqualFacts("also", trace.remarks),
+		edits: mergeEqualFacts("cause", slices.Concat(trace.edits, renames)), carriers: mergeEqualFacts("through", trace.carriers),
+		differences: mergeEqualFacts("template", trace.differences), effects: trace.effects,
+		newNames: mergeEqualFacts("cause", trace.newNames), remarks: mergeEqualFacts("also", trace.remarks),
 	}
 }
 
