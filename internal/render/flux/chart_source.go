@@ -232,7 +232,7 @@ func (s chartSource) unknownURLError(r *render.Recipe) error {
 		What:   what + " is not in the repository",
 		Name:   s.chartName(),
 		Remedy: "add the " + s.ref.Kind + " to the input" + render.InBaseToo + " and run with --fetch",
-		Err:    errNoSource,
+		Err:    &MissingSourceError{Source: s.ref, Err: errNoSource},
 	}
 }
 

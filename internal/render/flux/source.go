@@ -2,6 +2,7 @@ package flux
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -70,6 +71,17 @@ func revisionOf(spec model.Value) (ref string, branch bool) {
 	return spec.Find("ref", "branch").Text(), true
 }
 
+// MissingSourceError marks the error of a unit whose Flux source was not found. Rendering sees only one revision,
+// so it cannot tell whether a change has removed that source.
+type MissingSourceError struct {
+	Source model.Reference
+	Err    error
+}
+
+func (e *MissingSourceError) Error() string { return e.Err.Error() }
+
+func (e *MissingSourceError) Unwrap() error { return e.Err }
+
 // sourceObject is a GitRepository, OCIRepository, Bucket or ExternalArtifact.
 type sourceObject struct {
 	ref model.Reference
@@ -112,6 +124,9 @@ func (s sourceObject) openLiveArtifact(r *render.Recipe, neededPath string) (*re
 // openRepository returns all files at the source's URL and revision.
 func (s sourceObject) openRepository(r *render.Recipe, neededPath string) (*render.Source, error) {
 	files, err := r.Open(s.location, neededPath)
+	if remote, isRemote := errors.AsType[*render.RemoteError](err); isRemote && s.object == nil {
+		remote.Err = &MissingSourceError{Source: s.ref, Err: remote.Err}
+	}
 
 	supportedFields := sourceFields
 	if err == nil && render.IsOCI(s.location.URL) && files.Exact() { // It is a downloaded OCI artifact.

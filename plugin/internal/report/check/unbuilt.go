@@ -30,6 +30,6 @@ func breaksBuild(r *evaluate.Result) bool {
 func isUnrenderable(g evaluate.Gap) bool {
 	kinds := []render.GapKind{render.ToolNotRun, render.LimitReached, render.FolderRemoved}
 	needsSeparateChanges := g.Advice.Remedy == model.Advise(render.MergeItFirst) || g.Digests.Inputs == model.IntermediateStateNoteID
-	needsEdit := g.Cause == render.Broken || g.MayDeletePoolNamespace()
+	needsEdit := g.Cause == render.Broken || g.LosesSource || g.MayDeletePoolNamespace()
 	return g.Blocks() && (needsEdit || needsSeparateChanges || slices.Contains(kinds, g.Kind))
 }

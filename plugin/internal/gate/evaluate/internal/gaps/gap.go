@@ -20,6 +20,8 @@ type Gap struct {
 	Changed bool
 	// InBase is true for a part that only the base has.
 	InBase bool
+	// LosesSource is true if the change removes the Flux source that the part comes from.
+	LosesSource bool
 	// Passes is true if the part's change has no effect on machines, or is Excluded. Why gives the reason for
 	// either answer.
 	Passes bool

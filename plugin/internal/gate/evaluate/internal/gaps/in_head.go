@@ -42,7 +42,7 @@ func (f *finder) addHeadGap(u *target.Unit, gap render.Gap) {
 	if len(g.ClassEdits) > 0 && !g.Changed {
 		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
 	}
-	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
+	f.add(f.withRemovedSourceNamed(g), func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
 }
 
 func (f *finder) classEditsReaching(u *target.Unit) []ClassEdit {
