@@ -78,8 +78,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
 	var predictions []Prediction
 	for _, evaluated := range mgmtResults {
-		findings := withPlaceholderRemedies(evaluated.Findings, change)
-		predictions = append(predictions, evaluated.acceptor.settle(pointersTo(findings))...)
+		predictions = append(predictions, evaluated.acceptor.settle(pointersTo(evaluated.Findings))...)
 	}
 
 	// The command that accepts a refusal also approves what the edit then does, so the report must show that.
@@ -129,7 +128,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Notes = append(result.Notes, apply.HelmChangeNotes(change.Units.Head)...)
-	result.Findings = withTemplateRemedies(result.Findings, change)
+	result.Findings = withTemplateRemedies(result.Findings, change, options.Acceptance.Rules)
 	for _, p := range predictions {
 		if !p.Approval.Opens.IsZero() {
 			result.Gate.Windows = append(result.Gate.Windows, p.Approval.Opens)

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -58,42 +59,42 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []r
 	return findings
 }
 
-// withTemplateRemedies suggests --ignore where the gate refuses a clusterctl template. Its pools still
+// withTemplateRemedies suggests --ignore for the errors about a file that looks like a template. Its pools still
 // count, because a script may fill in the variables and apply the result to a running cluster.
-func withTemplateRemedies(findings []model.Finding, change *pipeline.Change) []model.Finding {
-	templates := ClusterctlTemplates(change)
-	if len(templates) == 0 {
-		return findings
-	}
-
+func withTemplateRemedies(findings []model.Finding, change *pipeline.Change, rules map[string]model.Meta) []model.Finding {
+	clusterctlTemplates := ClusterctlTemplates(change)
 	for i := range findings {
 		f := &findings[i]
-		file := change.WithoutRevision(f.File)
-		if templates[file] && gate.Approvable(f.Rule) && f.Fix != nil {
-			f.Fix = model.PrependRemedy(f.Fix, IgnoreTemplate(file))
+		file, isError := f.File, f.Severity == model.Error
+		if change.HasBase() {
+			file = change.WithoutRevision(file)
+		}
+		switch {
+		case clusterctlTemplates[file] && (isError || gate.Approvable(f.Rule)):
+			f.Fix = withFirstRemedy(f.Fix, rules[f.Rule], IgnoreTemplate(file))
+		case isError && !gate.Enforces(f.Rule) && hasPlaceholderName(f.Object) && isOnlyInPlainUnits(change, f.File):
+			f.Fix = withFirstRemedy(f.Fix, rules[f.Rule], gaps.IgnoreUndelivered(f.File))
 		}
 	}
 	return findings
 }
 
-// placeholderName matches a name in which a person or a script has yet to fill something in.
+// withFirstRemedy offers a remedy before the finding's own advice, or else before that of its rule. It keeps the edits.
+func withFirstRemedy(fix *model.Fix, rule model.Meta, remedy string) *model.Fix {
+	fix = cmp.Or(fix, &model.Fix{Description: rule.Fix})
+	if fix.Description == "" {
+		return &model.Fix{Description: remedy, Edits: fix.Edits}
+	}
+	longer := model.PrependRemedy(fix, remedy)
+	longer.Edits = fix.Edits
+	return longer
+}
+
 var placeholderName = regexp.MustCompile(`[A-Z]{3,}|<.+>`)
 
-// withPlaceholderRemedies suggests --ignore for the errors about objects with a name such as
-// CLUSTER-NAME, if no Flux or Argo CD object delivers them.
-func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) []model.Finding {
-	for i := range findings {
-		f := &findings[i]
-		if f.Severity != model.Error || f.Object == nil || !placeholderName.MatchString(f.Object.Name) || !isOnlyInPlainUnits(change, f.File) {
-			continue
-		}
-		if f.Fix == nil {
-			f.Fix = &model.Fix{Description: gaps.IgnoreUndelivered(f.File)}
-		} else {
-			f.Fix = model.PrependRemedy(f.Fix, gaps.IgnoreUndelivered(f.File))
-		}
-	}
-	return findings
+// hasPlaceholderName reports whether a person or a script has yet to fill in a name, such as CLUSTER-NAME.
+func hasPlaceholderName(o *model.ObjectRef) bool {
+	return o != nil && placeholderName.MatchString(o.Name)
 }
 
 // isOnlyInPlainUnits reports whether a file is read, and only by units without a Flux or Argo CD object.
