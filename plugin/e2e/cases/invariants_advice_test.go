@@ -94,3 +94,25 @@ func findRemedyMissingFromNext(r printedReport) string {
 	}
 	return ""
 }
+
+var (
+	offerToAccept    = regexp.MustCompile(`mistaken,\s+accept\s+it`)
+	nextHeading      = regexp.MustCompile(`\n(?:#### )?Next\n`)
+	beginsWithAccept = regexp.MustCompile(`\A\s*The errors? `)
+)
+
+func findMisplacedAcceptance(r printedReport) string {
+	offers := offerToAccept.FindAllStringIndex(r.body, -1)
+	if r.command != "check" || len(offers) == 0 {
+		return ""
+	}
+	switch next := nextHeading.FindStringIndex(r.body); {
+	case len(offers) > 1:
+		return "several offers"
+	case next == nil, offers[0][0] < next[0]:
+		return "an offer before Next"
+	case beginsWithAccept.MatchString(r.body[next[1]:]):
+		return "an offer as the first step"
+	}
+	return ""
+}

@@ -118,6 +118,24 @@ var invariants = []struct {
 		},
 	},
 	{
+		name:       "a verdict that fails names the kind of error",
+		findBreach: findPattern(`Verdict: fails with (an? )?(error|warning)s?( and needs an approval)?(\*\*|\n|: (nothing rolls|no pool was compared|rolls \d+ machines? in \d+ pools?\n))`),
+		examples: []printedReport{
+			{body: "Verdict: fails with an error: nothing rolls, since --base none says that nothing exists yet\n"},
+			{body: "Verdict: fails with an error and needs an approval: rolls 3 machines in 1 pool\n"},
+			{body: "**Verdict: fails with errors**\n"},
+		},
+	},
+	{
+		name:       "only Next says how to accept an error, after a correction",
+		findBreach: findMisplacedAcceptance,
+		examples: []printedReport{
+			{command: "check", body: "error  a/b\n  fix: mend it; if you know that it is mistaken, accept it:\n\nNext\n  Mend it.\n"},
+			{command: "check", body: "\nNext\n  The error a/b assumes that it is so. If you know that the error is mistaken, accept it:\n"},
+			{command: "check", body: "\nNext\n  Mend it.\n  If it is mistaken, accept it:\n  If it is mistaken, accept it:\n"},
+		},
+	},
+	{
 		name:       "no line points to another",
 		findBreach: findPattern(`(?im)\badvice (of|for) [\w-]+/|\b(see|as for) [^\n|;,]{0,60}\b(above|below)\b|\b(as|shown|listed) (above|below)\b|\b(errors?|warnings?|notes?) (above|below)\b|\bunder "(next|not evaluated)"`),
 		examples: []printedReport{

@@ -73,7 +73,7 @@ func callWithoutBase(args []string) (*fnInvocation, bool) {
 func assertSpeaksOnlyOfBuild(t *testing.T, verdict string, exitCode int) {
 	t.Helper()
 	const (
-		failed     = `fails with (an? )?(error|warning|info)s?`
+		failed     = `fails with (an? )?(error|warning|info)s?: [\w/, -]+`
 		incomplete = `(some )?rollouts were not evaluated`
 		passed     = `(the versions in this build are within the allowed skew|this build has no errors, but some of its versions could not be compared)` +
 			`\. The change itself was not checked: set spec\.base\.`
@@ -185,8 +185,8 @@ func TestEveryFailureHasVerdict(t *testing.T) {
 		spec, pin   string
 		wantVerdict string
 	}{
-		{name: "an error", pin: "v1.30.0", wantVerdict: "fails with an error"},
-		{name: "a warning", spec: "failOn: warning", pin: "v1.33.0", wantVerdict: "fails with a warning"},
+		{name: "an error", pin: "v1.30.0", wantVerdict: "fails with an error: pin/skew"},
+		{name: "a warning", spec: "failOn: warning", pin: "v1.33.0", wantVerdict: "fails with a warning: pin/preflight-blocks-scale"},
 		{name: "missing input", spec: "requireComplete: true", pin: "v1.34.0", wantVerdict: "fails as incomplete: rollouts were not evaluated"},
 	}
 	for _, tt := range tests {

@@ -9,6 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -64,7 +66,7 @@ func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (strin
 	case slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase):
 		return withIncompleteChecks(result, doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
 	case doc.Summary.Errors > 0, len(outcome.Findings) > 0: // A missing base is not why the build fails, so only the notes mention it.
-		return withIncompleteChecks(result, doc), notes
+		return withIncompleteChecks(display.JoinNonEmpty(": ", result, document.RulesText(outcome.Findings)), doc), notes
 	case c.passesWithoutBase(doc):
 		checked, otherNotes := c.verdictWithoutBase(doc)
 		return result + ": " + checked, otherNotes

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -151,11 +152,36 @@ func (a *acceptor) offerApproval(e predictedErrors, command string) {
 			continue
 		}
 		a.advise(f,
-			model.Remedy{Kind: model.RemedyAssumption, Text: "this error assumes that " + a.assumption(f)},
+			model.Remedy{Kind: model.RemedyAssumption, Text: assumptionPrefix + a.assumption(f)},
 			model.Remedy{Kind: model.RemedyCaveat, Text: "if you know that it is mistaken, accept it"},
 			model.Remedy{Kind: model.RemedyCommand, Text: "`" + command + "`"},
 		)
 	}
+}
+
+const assumptionPrefix = "this error assumes that "
+
+// Offer is the end of a prediction's advice: what the error assumes, and the command that accepts it as mistaken.
+type Offer struct {
+	Rule string
+	// Assumption is a clause such as "the cluster stays as it is now".
+	Assumption string
+	Command    string
+}
+
+// CutOffer separates the remedies that correct an error from the offer to accept it. Most findings have no offer.
+func CutOffer(f *model.Finding) (correction []model.Remedy, offer Offer, found bool) {
+	if f.Fix == nil {
+		return nil, Offer{}, false
+	}
+	remedies := f.Fix.Remedies
+	i := slices.IndexFunc(remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyAssumption })
+	if i < 0 {
+		return remedies, Offer{}, false
+	}
+	_, command := model.CutCommand(f.Fix)
+	correction = lists.Filter(remedies[:i], func(r model.Remedy) bool { return r.Kind != model.RemedyConsequence })
+	return correction, Offer{Rule: f.Rule, Assumption: strings.TrimPrefix(remedies[i].Text, assumptionPrefix), Command: command}, true
 }
 
 // advise adds to the advice of a finding, which always begins with how to correct the manifest.

@@ -90,10 +90,8 @@ func (c consequences) clause(describePools func([]rollout.Rollout) string) strin
 	return ifAcceptedText + ", the change " + display.Clean(strings.Join(effects, ", and "))
 }
 
-// IfAccepted says in a sentence what follows if the user accepts the errors. It returns "" if nothing does.
-func (v *Verdict) IfAccepted() string {
-	return display.Sentence(v.ifAccepted.clause(MachinesAndPoolsText))
-}
+// sentence returns the clause as a sentence, or "".
+func (c consequences) sentence() string { return display.Sentence(c.clause(MachinesAndPoolsText)) }
 
 // Sections lists the affected pools by outcome and cause. A refused pool that SectionsIfAccepted
 // lists is not listed here too, unless there is a cause to give for its refusal.

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
@@ -16,16 +17,22 @@ import (
 type Step struct {
 	Text, Command string
 	Edits         []string
+	// AcceptCommands each accept some errors as mistaken. A step has these in place of a Command.
+	AcceptCommands []string
 }
 
 // NextSteps returns what the user should do: the safe remedy of whatever blocks the change, then the planned
-// edits, and the approval last.
+// edits, then how to accept an error, and the approval last.
 func NextSteps(d *Check, style display.Style) []Step {
 	v := VerdictOf(d)
+	edits, acceptance := d.editSteps(style), d.acceptanceSteps(style)
+
 	var texts []string
-	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
-		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
-		texts = append(texts, "First resolve "+display.Some(rules, shownExamples)+", because approving the rollout is not enough.")
+	switch others := v.run.unapprovable; {
+	case len(others) > 0 && len(d.Approve) > 0:
+		texts = append(texts, "First resolve "+document.RulesText(others)+", because approving the rollout is not enough.")
+	case len(acceptance) > 0 && len(edits) == 0: // The way to overrule an error must not be the only step.
+		texts = append(texts, "Apply the fix for "+document.RulesText(lists.Filter(d.Findings(), needsCorrection))+".")
 	}
 	texts = append(texts, display.Sentence(v.unknown.refusedReads.remedy()))
 	texts = slices.Concat(texts, d.remedySteps(style), d.noteSteps(style), d.manualSteps(style))
@@ -33,7 +40,13 @@ func NextSteps(d *Check, style display.Style) []Step {
 		texts = append(texts, "Supply the input of each check that was not evaluated, because requireComplete or --require-complete fails the run without it.")
 	}
 	steps := lists.FilterMap(texts, func(text string) (Step, bool) { return Step{Text: text}, text != "" })
-	return slices.Concat(steps, d.editSteps(style), d.approvalSteps())
+	return slices.Concat(steps, edits, acceptance, d.approvalSteps())
+}
+
+// needsCorrection reports whether a finding is an error whose block has its fix. The gate's advice has its own steps.
+func needsCorrection(f *model.Finding) bool {
+	_, _, hasOffer := evaluate.CutOffer(f)
+	return f.Suppressed == nil && (hasOffer || f.Severity == model.Error && !isAboutLimit(f))
 }
 
 func (d *Check) approvalSteps() []Step {
@@ -99,8 +112,10 @@ func writeNext(p *display.Page, d *Check) {
 		for i, edit := range step.Edits {
 			p.Line(p.Wrap(display.Clean(edit), "    "+strconv.Itoa(i+1)+". ", "       "))
 		}
-		if step.Command != "" {
-			p.Line("    " + p.Cyan(display.Clean(step.Command))) // A wrapped command could not be pasted.
+		for _, command := range append([]string{step.Command}, step.AcceptCommands...) {
+			if command != "" {
+				p.Line("    " + p.Cyan(display.Clean(command))) // A wrapped command could not be pasted.
+			}
 		}
 	}
 }

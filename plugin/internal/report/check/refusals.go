@@ -13,6 +13,8 @@ type admissionRefusals struct {
 	clusters int
 	// otherObjects are neither those Clusters nor their refused pools.
 	otherObjects []model.ObjectRef
+	// all has each refused object, Cluster and pool.
+	all map[model.ObjectRef]bool
 }
 
 // admissionRefusals counts each refusal once. The same one may be recorded on a Cluster, on each of its
@@ -33,7 +35,7 @@ func (d *Check) admissionRefusals(refusedPools []rollout.Rollout) admissionRefus
 		}
 	}
 
-	refused := admissionRefusals{clusters: len(clusterNames)}
+	refused := admissionRefusals{clusters: len(clusterNames), all: counted}
 	for _, f := range d.Findings() {
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue

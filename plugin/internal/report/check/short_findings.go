@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
 // shortenedFindings returns the findings that need a block in a report which lists the pools. A finding that
@@ -42,6 +43,9 @@ func withoutRepeatedAdvice(message, advice string) string {
 
 // shortenedFix returns the advice that remains for the block of a finding, or nil if "Next" has it all.
 func (d *Check) shortenedFix(f *model.Finding) *model.Fix {
+	if correction, _, hasOffer := evaluate.CutOffer(f); hasOffer {
+		return withRemedies(f.Fix, correction)
+	}
 	if len(remediesOf(f)) == 0 && !isAboutLimit(f) {
 		return f.Fix
 	}
@@ -49,11 +53,11 @@ func (d *Check) shortenedFix(f *model.Finding) *model.Fix {
 	if len(remedies) == 0 || isApprovalOffered && !advisesMoreThanNext(f) {
 		return nil
 	}
-	return withRemedies(f.Fix, lists.FilterMap(remedies, func(r model.Remedy) (model.Remedy, bool) {
+	return withRemedies(f.Fix, lists.Map(remedies, func(r model.Remedy) model.Remedy {
 		if r.Kind == model.RemedyApprove && isApprovalOffered {
 			r.Text = "approve the change"
 		}
-		return r, r.Kind != model.RemedyConsequence // The verdict says what follows if an error is accepted.
+		return r
 	}))
 }
 

@@ -159,6 +159,8 @@ type risks struct {
 	unknownFields []string
 }
 
+const healthyRemediatedRule = "rollout/healthy-remediated"
+
 // startRules report an error if the new machines of a rollout would not start.
 var startRules = []string{kubeflags.RemovedFlagRule, kubeflags.RefusedValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
 
@@ -169,7 +171,7 @@ func risksOf(findings []*model.Finding) risks {
 		case f.Suppressed != nil, gate.Enforces(f.Rule): // A missing approval is part of runResult.
 		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
 			found.newMachinesCannotStart = true
-		case f.Rule == "rollout/healthy-remediated" && f.Severity == model.Error:
+		case f.Rule == healthyRemediatedRule && f.Severity == model.Error:
 			found.remediatesHealthyMachines = true
 		case f.Rule == drain.BlockedRule:
 			found.cannotDrain = true

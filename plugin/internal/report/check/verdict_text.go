@@ -21,7 +21,7 @@ func (v *Verdict) withOutcome(describePools func([]rollout.Rollout) string) stri
 	if v.run.actual.Status == coverage.Passed {
 		words.mayRoll = "machines may roll: "
 	}
-	return v.outcome + ": " + cmp.Or(v.summary(words), "no pool was compared")
+	return v.outcome + ": " + display.JoinNonEmpty("; ", v.otherFailuresText(), cmp.Or(v.summary(words), "no pool was compared"))
 }
 
 const unknownWhetherRolls = "unknown whether anything rolls, because "

@@ -18,7 +18,7 @@ const (
 	causesBudget       = 12000
 	omittedBudget      = 6500 // for each of the folded lists of causes and of pools
 	errorsBudget       = 7000
-	acceptBudget       = 3000
+	acceptBudget       = 4000
 	warningsBudget     = 3500
 	notEvaluatedBudget = 4000
 	coverageBudget     = 2000
@@ -40,7 +40,6 @@ func (m *markdown) writeCheck(d *check.Check) {
 
 	findings := m.findingListsOf(d)
 	m.writeFindingList("Findings", errorsBudget, findings.errors)
-	m.writeHowToAccept(findings.errors, v)
 
 	notes := check.BriefNotes(d, m.Style)
 	m.writeSection("#### Not evaluated\n\n", notEvaluatedBudget, lists.Map(notes.Shown, m.noteItem))
@@ -58,7 +57,7 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	if len(steps) == 0 && guide == "" {
 		return
 	}
-	var advice, commands []string
+	var advice, acceptance, commands []string
 	for _, step := range steps {
 		text := "\n" + escapeMarkdown(shortenStep(step.Text)) + "\n"
 		if len(step.Edits) > 0 { // Some renderers begin a list only after a blank line.
@@ -67,15 +66,19 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 		for i, edit := range step.Edits {
 			text += strconv.Itoa(i+1) + ". " + escapeAndClip(edit) + "\n"
 		}
-		if step.Command == "" {
-			advice = append(advice, text)
-		} else {
+		switch {
+		case len(step.AcceptCommands) > 0:
+			acceptance = append([]string{text}, lists.Map(step.AcceptCommands, commandBlock)...)
+		case step.Command != "":
 			commands = append(commands, text+commandBlock(step.Command))
+		default:
+			advice = append(advice, text)
 		}
 	}
 
 	m.printf("\n#### Next\n")
 	m.writeWithinBudget(stepsBudget, advice)
+	m.writeWithinBudget(acceptBudget, acceptance)
 	m.writeWithinBudget(commandBudget, commands)
 	if guide != "" {
 		m.printf("\nHelp: [My pull request is blocked](%s)\n", guide)

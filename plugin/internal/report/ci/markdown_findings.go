@@ -81,8 +81,7 @@ func (m *markdown) blockItems(b document.Block) []string {
 		if len(b) > 1 {
 			label = "Fix for each"
 		}
-		correction, _ := cutAcceptance(b[0].Rule, fix)
-		first += "<br>**" + label + ":** " + escapeAndClip(correction)
+		first += "<br>**" + label + ":** " + escapeAndClip(fix.Description)
 	}
 
 	items := []string{first + ` \[` + m.ruleLink(b[0].Rule) + "\\]\n"}
@@ -103,50 +102,6 @@ func (m *markdown) findingText(f *model.Finding) string {
 	at := f.Position
 	at.File = document.Relative(m.Context, at.File)
 	return text + " (" + placeWithCode(at) + ")"
-}
-
-// acceptance is the end of a fix: what the error assumes, and the command that accepts it as mistaken.
-type acceptance struct{ rule, assumption, command string }
-
-// cutAcceptance separates how to correct an error from how to accept it. The latter is empty for most fixes.
-func cutAcceptance(rule string, fix *model.Fix) (correction string, how acceptance) {
-	i := slices.IndexFunc(fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyAssumption })
-	if i < 0 {
-		return fix.Description, acceptance{}
-	}
-	_, command := model.CutCommand(fix)
-	return model.NewFix(fix.Remedies[:i]...).Description, acceptance{rule: rule, assumption: fix.Remedies[i].Text, command: command}
-}
-
-// writeHowToAccept writes the commands that accept the errors. It follows their list, and says once what each of their
-// fixes would repeat.
-func (m *markdown) writeHowToAccept(groups []check.RuleGroup, v *check.Verdict) {
-	offers := lists.FilterMap(slices.Concat(groups...), func(f *model.Finding) (acceptance, bool) {
-		if f.Fix == nil || f.Suppressed != nil {
-			return acceptance{}, false
-		}
-		_, how := cutAcceptance(f.Rule, f.Fix)
-		return how, how.command != ""
-	})
-	if len(offers) == 0 {
-		return
-	}
-
-	rulesOf := func(some []acceptance) []string {
-		return lists.Distinct(lists.Map(some, func(a acceptance) string { return a.rule }))
-	}
-	sentences := lists.Map(lists.GroupBy(offers, func(a acceptance) string { return a.assumption }), func(same []acceptance) string {
-		if len(rulesOf(offers)) == 1 {
-			return display.Sentence(same[0].assumption)
-		}
-		return "For " + strings.Join(rulesOf(same), ", ") + ", " + same[0].assumption + "."
-	})
-	instruction := "If you know that the error is mistaken, accept it:"
-	if len(rulesOf(offers)) > 1 {
-		instruction = "If you know that an error is mistaken, accept it with the command for its rule:"
-	}
-	m.printf("\n%s\n", escapeMarkdown(display.JoinNonEmpty(" ", clip(strings.Join(sentences, " ")), clip(v.IfAccepted()), instruction)))
-	m.writeWithinBudget(acceptBudget, lists.Distinct(lists.Map(offers, func(a acceptance) string { return commandBlock(a.command) })))
 }
 
 // noteItem returns a list item with why a check was not evaluated, and what to do.

@@ -112,6 +112,17 @@ func OutcomeText(b *Base) string {
 	return coverage.PolicyOf(b).Describe(b.Findings(), b.NotEvaluated())
 }
 
+// FailingRulesText names the rules whose findings fail the run. It returns "" if there is none.
+func FailingRulesText(b *Base) string {
+	return RulesText(coverage.PolicyOf(b).Decide(b.Findings(), b.NotEvaluated()).Findings)
+}
+
+// RulesText names the first few rules of some findings, and counts the others.
+func RulesText(findings []*model.Finding) string {
+	const shownRules = 3
+	return display.Some(lists.Distinct(lists.Map(findings, func(f *model.Finding) string { return f.Rule })), shownRules)
+}
+
 // WriteVerdict writes the first line of a report.
 func WriteVerdict(p *display.Page, verdict string) {
 	p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))

@@ -86,9 +86,10 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
 }
 
-// Verdict says whether the run passes, and what it could not examine.
+// Verdict says whether the run passes, which rules fail it, and what it could not examine.
 func Verdict(d *Lint) string {
-	return display.JoinNonEmpty(": ", document.OutcomeText(&d.Base), coverage.Of(d).Caveat())
+	details := display.JoinNonEmpty("; ", document.FailingRulesText(&d.Base), coverage.Of(d).Caveat())
+	return display.JoinNonEmpty(": ", document.OutcomeText(&d.Base), details)
 }
 
 // Text returns the verdict, a table of the modules if there are several, and the findings.

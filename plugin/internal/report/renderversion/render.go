@@ -138,7 +138,7 @@ func Verdict(r *Render) string {
 	found, caveat := cmp.Or(verdictTexts[r.Verdict], string(r.Verdict)), coverage.Of(r).Caveat()
 	isOKButFails := r.Verdict == rendering.OK && coverage.PolicyOf(r).Decide(r.Findings(), r.NotEvaluated()).Status != coverage.Passed
 	if isOKButFails || coverage.Of(r).ExaminedNothing(coverage.RenderVersions) {
-		found = ""
+		found = document.FailingRulesText(&r.Base)
 	}
 	return display.JoinNonEmpty(": ", document.OutcomeText(&r.Base), display.JoinNonEmpty("; ", found, caveat))
 }
