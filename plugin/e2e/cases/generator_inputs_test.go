@@ -118,6 +118,10 @@ func TestLabelsThatSelectorsUse(t *testing.T) {
 		clusterSet = "kind: ManagedClusterSet\nmetadata: {name: all}\n"
 		setByTier  = clusterSet + "spec: {clusterSelector: {selectorType: LabelSelector, labelSelector: {matchLabels: {tier: gold}}}}\n"
 	)
+	byCEL := func(expression string) []string {
+		return []string{ownSpec, "  clusterSets: [all]\n  predicates: [{requiredClusterSelector: {celSelector: {celExpressions: ['" +
+			strings.ReplaceAll(expression, "LABELS", "managedCluster.metadata.labels") + "']}}}]\n"}
+	}
 	for _, test := range []struct {
 		title string
 		// replacements turn hubObjects into the hub of the test, in which the label tier is then edited.
@@ -132,6 +136,14 @@ func TestLabelsThatSelectorsUse(t *testing.T) {
 		{"a cluster set is missing", []string{ownSpec, "  clusterSets: [all, elsewhere]\n"}, dependsOnObject},
 		{"no binding shows the cluster sets", []string{ownSpec, "  numberOfClusters: 2\n", "name: all, namespace: argocd", "name: all, namespace: policies"}, dependsOnObject},
 		{"a variable hides the key", []string{"key: retired", "key: '${LABEL}'"}, dependsOnObject},
+		{"CEL names it", byCEL(`LABELS["tier"] == "gold"`), dependsOnObject},
+		{"CEL searches the keys", byCEL(`LABELS.exists(k, k.startsWith("ti"))`), dependsOnObject},
+		{"CEL searches the values", byCEL(`LABELS["region"] == "eu" && "gold" in LABELS.map(k, LABELS[k])`), dependsOnObject},
+		{"CEL computes the key", byCEL(`LABELS["ti" + "er"] == "gold"`), dependsOnObject},
+		{"CEL computes the key before in", byCEL(`"ti" + "er" in LABELS`), dependsOnObject},
+		{"CEL compares all labels", byCEL(`LABELS != {}`), dependsOnObject},
+		{"CEL names another label", byCEL(`"region" in LABELS && LABELS["region"].startsWith("e") && LABELS.region != "us"`), ""},
+		{"CEL reads no label", byCEL(`managedCluster.metadata.name != "hub"`), ""},
 		{"the hub creates the cluster set", []string{ownSpec, "  clusterSets: [global]\n"}, ""},
 		{"only another Placement matches it", []string{"name: monitoring, namespace: argocd}\nspec: {clusterSets: [all]}\n", "name: monitoring, namespace: argocd}\nspec:\n" + byTier}, ""},
 	} {

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file says which objects and labels may decide the clusters of an ApplicationSet. With Open Cluster
@@ -107,8 +108,8 @@ func (s poolSet) mayDeselectBy(key string, edit field) bool {
 	return use == labelDecisive || use == labelRequired && edit.old.Exists()
 }
 
-// readsAllLabels matches a template such as {{ toYaml .metadata.labels }}.
-var readsAllLabels = regexp.MustCompile(`metadata\.labels\s*[|})-]`)
+// readsAllLabels matches a template such as {{ toYaml .metadata.labels }} or {{ index .metadata.labels $key }}.
+var readsAllLabels = regexp.MustCompile(`metadata\.labels(\s*[|})-]|\s+[$(.])`)
 
 // hasExpressionOnLabel reports whether an expression in an object's spec may read a label. It searches
 // matchExpressions, and templates or CEL such as `index .metadata.labels "region"`.
@@ -117,5 +118,27 @@ func hasExpressionOnLabel(o *model.Object, key string) (found bool) {
 		text := v.Text()
 		found = found || text == key || strings.Contains(text, "labels") && (strings.Contains(text, key) || readsAllLabels.MatchString(text))
 	})
-	return found
+	return found || slices.ContainsFunc(celExpressionsOf(o), mayReadAnyLabel)
+}
+
+func celExpressionsOf(placement *model.Object) []string {
+	return lists.FlatMap(placement.Find("spec", "predicates").Items(), func(item model.Value) []string {
+		return manifest.StringItems(item.Find("requiredClusterSelector", "celSelector", "celExpressions"))
+	})
+}
+
+const celLabelKey = `("[\w./-]+"|'[\w./-]+')`
+
+// celReadOfOneLabel matches the forms of CEL that spell out the key of the label that they read.
+var celReadOfOneLabel = regexp.MustCompile(strings.Join([]string{
+	`labels\[\??` + celLabelKey + `\]`, // labels["tier"]
+	`labels\.\??\w+\s*($|[^\w\s(])`,    // labels.tier, but not a call such as labels.exists(...)
+	`(^|[(&|])\s*` + celLabelKey + `\s+in\s+managedCluster\.metadata\.labels\s*($|[)&|])`,
+}, "|"))
+
+// mayReadAnyLabel reports whether a CEL expression uses the labels without naming a key, as this one does:
+//
+//	managedCluster.metadata.labels.exists(key, key.startsWith("tier"))
+func mayReadAnyLabel(expression string) bool {
+	return strings.Contains(celReadOfOneLabel.ReplaceAllString(expression, " "), "labels")
 }
