@@ -28,6 +28,8 @@ var (
 
 	// podLabelFields have labels as their keys, as in nodeSelector: {nodepool: web}.
 	podLabelFields = []string{"nodeSelector", "podLabels", "matchLabels"}
+	// panelFields hold the panels of a Grafana dashboard, whose keys include the names of columns, such as instance_type.
+	panelFields = []string{"panels", "rows", "__elements"}
 )
 
 // EditsMachineValues reports whether two versions of a ConfigMap or Secret differ at a key that suggests
@@ -62,16 +64,15 @@ func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 	}
 	values := machineVariablesIn(o.Find("spec", "encryptedData")) // the keys of a SealedSecret
 	for key, text := range manifest.DecodedData(o) {
-		if keySuggestsMachines(key) {
-			values[key] = text
-			continue
-		}
-		if !containsMachineKey.MatchString(wordSeparators.Replace(text)) {
+		isNamedAfterMachines := keySuggestsMachines(key)
+		if !isNamedAfterMachines && !containsMachineKey.MatchString(wordSeparators.Replace(text)) {
 			continue
 		}
 
 		file := parse("values.yaml", []byte(text), manifest.WithoutPositions)
 		switch {
+		case isNamedAfterMachines && (file.Err != nil || len(file.Other) != 1 || !isDashboard(file.Other[0])):
+			values[key] = text
 		case file.Err != nil && machineValuesPattern.MatchString(wordSeparators.Replace(text)): // It may be valid after substitution.
 			values[key] = text
 		case slices.ContainsFunc(file.Other, hasMachineKey): // Kubernetes objects, as for a ClusterResourceSet, are not values.
@@ -98,11 +99,20 @@ func machineVariablesIn(variables model.Value) map[string]string {
 
 func hasMachineKey(v model.Value) bool {
 	for key, field := range v.Fields() {
-		if keySuggestsMachines(key) || !slices.Contains(podLabelFields, key) && hasMachineKey(field) {
+		hasFreeKeys := slices.Contains(podLabelFields, key) || slices.Contains(panelFields, key) && isDashboard(v)
+		if keySuggestsMachines(key) || !hasFreeKeys && hasMachineKey(field) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(v.Items(), hasMachineKey)
+}
+
+// isDashboard recognizes a Grafana dashboard by its panels, which older dashboards arrange in rows. Its file name
+// proves nothing, because Helm also reads values from JSON.
+func isDashboard(v model.Value) bool {
+	isPanel := func(item model.Value) bool { return item.Find("type").Present() || item.Find("title").Present() }
+	hasPanels := func(parent model.Value) bool { return slices.ContainsFunc(parent.Find("panels").Items(), isPanel) }
+	return hasPanels(v) || slices.ContainsFunc(v.Find("rows").Items(), hasPanels)
 }
 
 // keySuggestsMachines is true for instanceType, WORKER_INSTANCE_TYPE and node-pools.yaml. It is false for

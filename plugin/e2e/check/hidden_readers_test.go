@@ -18,6 +18,7 @@ func TestValuesForASourceThatWasNotDownloaded(t *testing.T) {
 		configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: site, namespace: fleet}\ndata: "
 		secret    = "apiVersion: v1\nkind: Secret\nmetadata: {name: site, namespace: fleet}\nstringData: "
 		variable  = configMap + "{KUBERNETES_VERSION: OLD}"
+		panel     = `{"type": "table", "options": {"renameByName": {"instance_type": "Type"}}}`
 		workload  = `
 ---
 apiVersion: apps/v1
@@ -62,6 +63,12 @@ spec:
 		{name: "a comment", object: configMap + "{values.yaml: 'instanceType: large # OLD'}"},
 		{name: "a node label", object: configMap + "{values.yaml: 'nodeSelector: {node.kubernetes.io/instance-type: OLD}'}"},
 		{name: "a dashboard", object: configMap + `{control-plane.json: '{"title": "OLD"}'}`},
+		{name: "the column of a dashboard", object: configMap + `{a.json: '{"title": "OLD", "panels": [` + panel + `]}'}`},
+		{name: "a dashboard with rows", object: configMap + `{a.json: '{"title": "OLD", "rows": [{"panels": [` + panel + `]}]}'}`},
+		{name: "a dashboard for Grafana's API", object: configMap + `{a: '{"dashboard": {"title": "OLD", "panels": [` + panel + `]}}'}`},
+		{name: "a dashboard that is named after machines", object: configMap + `{node-pools: '{"title": "OLD", "panels": [` + panel + `]}'}`},
+		{name: "values beside panels", object: configMap + `{a.json: '{"global": {"instanceType": "OLD"}, "panels": [` + panel + `]}'}`, wantUnknown: true},
+		{name: "values with rows of racks", object: configMap + `{a.json: '{"title": "prod", "rows": [{"type": "rack", "instanceType": "OLD"}]}'}`, wantUnknown: true},
 		{name: "the manifest of an add-on", object: configMap + "{a.yaml: '{apiVersion: v1, kind: Service, metadata: {name: a, labels: {control-plane: OLD}}}'}"},
 		{name: "a Deployment reads it", object: variable + workload},
 		{name: "the source is unrelated", object: variable, flags: " --unrelated platform"},
