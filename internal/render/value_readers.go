@@ -1,7 +1,6 @@
 package render
 
 import (
-	"bytes"
 	"errors"
 	"regexp"
 	"slices"
@@ -61,63 +60,14 @@ func (u *Unit) MissingValueSources() []model.Reference {
 	})
 }
 
-// TakesValuesFrom reports whether a name that the unit looked up led to the given object in git.
-func (u *Unit) TakesValuesFrom(ref model.Reference) bool {
-	return u.node != nil && slices.ContainsFunc(u.node.lookups, func(l lookup) bool {
-		return slices.ContainsFunc(l.found, func(o providedObject) bool { return o.Reference() == ref })
+// FoundValueSources lists the objects in git to which the names that the unit looked up have led.
+func (u *Unit) FoundValueSources() []model.Reference {
+	if u.node == nil {
+		return nil
+	}
+	return lists.FlatMap(u.node.lookups, func(l lookup) []model.Reference {
+		return lists.Map(l.found, func(o providedObject) model.Reference { return o.Reference() })
 	})
 }
 
 func (u *Unit) installsChart() bool { return u.Remote() || u.Kind == manifest.HelmRelease.Kind }
-
-var kindsWithPodSpec = []model.GroupKind{
-	{Group: "apps", Kind: "Deployment"},
-	{Group: "apps", Kind: "StatefulSet"},
-	{Group: "apps", Kind: "DaemonSet"},
-	{Group: "batch", Kind: "Job"},
-	{Group: "batch", Kind: "CronJob"},
-	{Kind: "Pod"},
-}
-
-// HasWorkloadThatReads reports whether a Deployment or the like in the unit's files mounts a ConfigMap or
-// Secret, or takes variables from it. It parses those files again, because Objects omits workloads.
-func (u *Unit) HasWorkloadThatReads(ref model.Reference) bool {
-	g := u.Graph()
-	if g == nil || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
-		return false
-	}
-	reads := func(o *model.Object) bool {
-		mayShareNamespace := o.Namespace == "" || o.Namespace == ref.Namespace
-		return slices.Contains(kindsWithPodSpec, o.GroupKind()) && mayShareNamespace && podSpecReads(o.Find("spec"), ref)
-	}
-	for _, name := range u.node.inputFiles {
-		text, err := g.Tree.ReadFile(name)
-		if err != nil || !bytes.Contains(text, []byte(ref.Name)) {
-			continue
-		}
-		for _, kind := range kindsWithPodSpec {
-			parse := g.Remote.Cluster.ParserFor(kind)
-			if slices.ContainsFunc(parse(name, text, manifest.WithoutPositions).Objects, reads) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// podReferenceFields are the fields with which a pod names an object of each kind.
-var podReferenceFields = map[model.GroupKind][]string{
-	manifest.ConfigMap: {"configMap", "configMapRef", "configMapKeyRef"},
-	manifest.Secret:    {"secret", "secretRef", "secretKeyRef"},
-}
-
-// podSpecReads searches v, which contains the spec of a pod at any depth.
-func podSpecReads(v model.Value, ref model.Reference) bool {
-	for key, field := range v.Fields() {
-		hasName := field.Find("name").Text() == ref.Name || field.Find("secretName").Text() == ref.Name
-		if hasName && slices.Contains(podReferenceFields[ref.GroupKind], key) || podSpecReads(field, ref) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return podSpecReads(item, ref) })
-}

@@ -51,14 +51,9 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 		return missingValues{}, false
 	}
 
-	sharesCluster := r.sharesClusterWith(c.object())
-	isVisibleReader := func(u *target.Unit) bool {
-		// Flux reads the values where the unit's own object is, even if a kubeConfig sends its output elsewhere.
-		isStoredInCluster := sharesCluster(u) || u.ParentUnit != nil && sharesCluster(u.ParentUnit)
-		return !u.NotApplied && (isStoredInCluster && u.TakesValuesFrom(c.object().Reference()) || sharesCluster(u) && u.HasWorkloadThatReads(original))
-	}
-	i := slices.IndexFunc(candidates, func(v missingValues) bool { return sharesCluster(v.reader) })
-	if i < 0 || slices.ContainsFunc(r.units, isVisibleReader) {
+	readers, o := r.readers(), c.object()
+	i := slices.IndexFunc(candidates, func(v missingValues) bool { return readers.sharesCluster(v.reader, o) })
+	if i < 0 || readers.isReadAsValues(o) || readers.isReadByWorkload(o) {
 		return missingValues{}, false
 	}
 	return candidates[i], true

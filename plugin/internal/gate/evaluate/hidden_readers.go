@@ -4,11 +4,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // findHiddenReader handles a ConfigMap or Secret that no rendered release reads. Suppose that a Kustomization
@@ -23,27 +21,12 @@ func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
 		return nil, false
 	}
 
-	o := c.object()
-	sharesCluster := r.sharesClusterWith(o)
-	isVisibleReader := func(u *target.Unit) bool {
-		return !u.NotApplied && sharesCluster(u) && u.HasWorkloadThatReads(manifest.SecretOf(o))
-	}
-
-	i := slices.IndexFunc(candidates, sharesCluster)
-	if i < 0 || slices.ContainsFunc(r.units, isVisibleReader) {
+	readers, o := r.readers(), c.object()
+	i := slices.IndexFunc(candidates, func(u *target.Unit) bool { return readers.sharesCluster(u, o) })
+	if i < 0 || readers.isReadByWorkload(o) {
 		return nil, false
 	}
 	return candidates[i], true
-}
-
-// sharesClusterWith returns a test for the units that may deliver to a management cluster that gets the object.
-func (r *relations) sharesClusterWith(o *model.Object) func(*target.Unit) bool {
-	deliverers := lists.Filter(r.units, func(u *target.Unit) bool {
-		return slices.ContainsFunc(u.Objects, func(delivered *render.Object) bool { return delivered.Reference() == o.Reference() })
-	})
-	return func(u *target.Unit) bool {
-		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return d.Target.MayBeSame(u.Target) })
-	}
 }
 
 // EditsMachineDataOf reports whether a change edits a ConfigMap or Secret through which an unrendered unit

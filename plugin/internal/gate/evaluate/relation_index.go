@@ -23,9 +23,9 @@ type relations struct {
 	nodeContent map[model.Reference]bool
 	// mayHidePools is true if something that could not be rendered may contain pools.
 	mayHidePools bool
-	// units are those of both revisions, and unitsWithHiddenReaders those among them whose missing
+	// readers has the units of both revisions, and unitsWithHiddenReaders are those among them whose missing
 	// sources may read any ConfigMap or Secret.
-	units                  []*target.Unit
+	readers                func() *readerIndex
 	unitsWithHiddenReaders func() []*target.Unit
 	missingValues          func() []missingValues
 	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
@@ -75,7 +75,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 		}
 	}
 
-	r.units = units
+	r.readers = sync.OnceValue(func() *readerIndex { return indexReaders(units) })
 	r.unitsWithHiddenReaders = sync.OnceValue(func() []*target.Unit { return lists.Filter(units, mayHideReaders) })
 	r.missingValues = sync.OnceValue(func() []missingValues { return findMissingValues(units) })
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
