@@ -24,8 +24,8 @@ type Approval struct {
 	Opens time.Time
 }
 
-// poolKey identifies a pool within one management cluster, for the cache of approvals.
-type poolKey struct{ kind, namespace, cluster, pool, name string }
+// poolKey identifies a pool, for the cache of approvals.
+type poolKey struct{ folder, kind, namespace, cluster, pool, name string }
 
 // Approval looks up the approval of a pool.
 func (in *Input) Approval(r rollout.Rollout) Approval {
@@ -33,7 +33,7 @@ func (in *Input) Approval(r rollout.Rollout) Approval {
 		return Approval{}
 	}
 
-	key := poolKey{r.Kind, r.Namespace, r.Cluster, r.Pool, r.Name}
+	key := poolKey{r.Folder, r.Kind, r.Namespace, r.Cluster, r.Pool, r.Name}
 	if _, known := in.approvals[key]; !known {
 		if in.approvals == nil {
 			in.approvals = map[poolKey]Approval{}

@@ -90,9 +90,13 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
 	missing := slices.Concat(options.MissingEvidence, blockingReadFailures(first.Desired, first.Base, options.MachineKinds))
-	gateOutput, err := newGatekeeper(change, changes, digests, options).run(mgmtResults, missing)
+	keeper := newGatekeeper(change, changes, digests, options)
+	gateOutput, err := keeper.run(mgmtResults, missing)
 	if err != nil {
 		return nil, err
+	}
+	if options.Acceptance.Approves != nil { // The approve command lists the errors that its approvals leave.
+		gateOutput.Merge(keeper.excessOnceApproved(gateOutput.Verdicts))
 	}
 
 	warnings, err := waiting.Warnings(waiting.Input{

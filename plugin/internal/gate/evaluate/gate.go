@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/waiting"
@@ -125,26 +124,6 @@ func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (parts []mgmtVerd
 		parts = append(parts, mgmtVerdicts{Verdicts: gated.Verdicts, scope: evaluated.mgmt.Scope})
 	}
 	return parts, approvals, nil
-}
-
-// limitMachines applies --max-machines to the pools of all management clusters together.
-func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
-	first := g.change.Scopes[0]
-	total := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
-	if total.Active() { // --max-machines is set
-		ownObjects := func(scope *pipeline.Scope) []*model.Object { return lists.Filter(scope.Desired.All(), scope.Reports) }
-		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
-	}
-	pools := joined.allPools(total.New, total.Base)
-	total.Rollouts = withScaleDownsAsDeletions(pools)
-	total.Former = func(r rollout.Rollout) []rollout.Rollout { return withFormerScaleDown(r, pools) }
-	if g.suppress != nil {
-		total.Suppress = func(findings []*model.Finding) {
-			pipeline.AssignFindings(findings, g.change.Scopes...)
-			g.suppress(findings)
-		}
-	}
-	return gate.Evaluate(total)
 }
 
 // gateCluster gates the pools of one management cluster, together with the given unaccounted changes and

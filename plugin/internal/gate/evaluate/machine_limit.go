@@ -1,0 +1,73 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// A pool that only may roll counts towards --max-machines too. If the limit may be exceeded, such a pool fails with
+// rollout/not-known until it is approved. From then on, the change fails with rollout/too-many.
+
+// limitMachines applies --max-machines to the pools of all management clusters together. Their approvals must have
+// been looked up.
+func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
+	withoutApprovals := gate.Evaluate(g.limitInput(joined, nil))
+	if g.areAllSuppressed(withoutApprovals.Findings) {
+		return withoutApprovals // An approval must not void the entries of a baseline, or of the setting ignore.
+	}
+	return gate.Evaluate(g.limitInput(joined, knownApprovals(func(r rollout.Rollout) string { return r.Allowed })))
+}
+
+// excessOnceApproved returns the finding of rollout/too-many that gated lacks only because a pool is not yet approved.
+func (g *gatekeeper) excessOnceApproved(gated Verdicts) model.Result {
+	if slices.ContainsFunc(gated.Findings, func(f model.Finding) bool { return f.Rule == ruleid.TooMany }) {
+		return model.Result{}
+	}
+	return gate.Evaluate(g.limitInput(gated, knownApprovals(func(rollout.Rollout) string { return "assumed" })))
+}
+
+// limitInput has the pools of all management clusters, and no limit but --max-machines. The approver may be nil.
+func (g *gatekeeper) limitInput(joined Verdicts, approver gate.Approver) *gate.Input {
+	first := g.change.Scopes[0]
+	total := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base, Approver: approver}
+	if total.Active() { // --max-machines is set
+		ownObjects := func(scope *pipeline.Scope) []*model.Object { return lists.Filter(scope.Desired.All(), scope.Reports) }
+		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
+	}
+	pools := joined.allPools(total.New, total.Base)
+	total.Rollouts = withScaleDownsAsDeletions(pools)
+	total.Former = func(r rollout.Rollout) []rollout.Rollout { return withFormerScaleDown(r, pools) }
+	total.Suppress = g.markSuppressed
+	return total
+}
+
+// markSuppressed marks the findings, of any management cluster, that the user has suppressed.
+func (g *gatekeeper) markSuppressed(findings []*model.Finding) {
+	if g.suppress != nil {
+		pipeline.AssignFindings(findings, g.change.Scopes...)
+		g.suppress(findings)
+	}
+}
+
+func (g *gatekeeper) areAllSuppressed(findings []model.Finding) bool {
+	marked := pointersTo(slices.Clone(findings))
+	g.markSuppressed(marked)
+	return !slices.ContainsFunc(marked, func(f *model.Finding) bool { return f.Suppressed == nil })
+}
+
+// knownApprovals is a gate.Approver that looks nothing up. It returns the reason for which a pool may roll, or "".
+type knownApprovals func(rollout.Rollout) string
+
+// Pool implements gate.Approver.
+func (reasonOf knownApprovals) Pool(r rollout.Rollout) gate.Approval {
+	return gate.Approval{Reason: reasonOf(r)}
+}
+
+// Unit implements gate.Approver. The limit counts only pools.
+func (knownApprovals) Unit(approvalRequest) gate.Approval { return gate.Approval{} }
