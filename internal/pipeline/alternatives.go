@@ -31,6 +31,19 @@ type Alternative struct {
 	Definitions []*apply.Outcome
 }
 
+// Without returns the scope of an alternative without some objects, which the change must not edit.
+func (a Alternative) Without(omitted map[model.Reference]bool) *Scope {
+	isOmitted := func(o *model.Object) bool { return omitted[o.Reference()] }
+	s := *a.Scope
+	s.Desired, s.Base = s.Desired.Without(isOmitted), s.Base.Without(isOmitted)
+	s.orderedOutcomes = lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return !omitted[o.Reference] })
+	s.outcomes = map[model.Reference]*apply.Outcome{}
+	for _, o := range s.orderedOutcomes {
+		s.outcomes[o.Reference] = o
+	}
+	return &s
+}
+
 // addAlternatives sets Alternatives and Unjudged. markAffected has to run first.
 func (p *partition) addAlternatives(s *Scope, key target.Key, hasSeveralEnvironments bool) {
 	if !s.change.HasBase() {

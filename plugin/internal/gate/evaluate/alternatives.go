@@ -27,8 +27,10 @@ import (
 type definitionReview struct {
 	coverage    verdictCoverage
 	controllers advisory.Assessment
-	// harm, if set, says what happens if the definition applies. Its change then needs an approval.
-	harm string
+	// harmedPools may lose machines if the definition applies, and otherHarm says what else speaks against it. With
+	// either, its change needs an approval.
+	harmedPools []verdict.Pool
+	otherHarm   string
 }
 
 // alternativeResults are the results of all alternatives of one management cluster.
@@ -50,25 +52,26 @@ func evaluateAlternatives(main mgmtResult, evaluateScope func(*pipeline.Scope) (
 	}
 	out := alternativeResults{reviews: map[*apply.Outcome]definitionReview{}}
 	shown := newShownResults(main)
+	evaluator := alternativeEvaluator{evaluateScope: evaluateScope}
 	for _, alternative := range scope.Alternatives {
-		result, err := evaluateScope(alternative.Scope)
+		result, pools, err := evaluator.evaluate(alternative)
 		if err != nil {
 			return alternativeResults{}, err
 		}
-		out.add(result, alternative.Definitions, shown)
+		out.add(result, pools, alternative.Definitions, shown)
 	}
 	for _, o := range scope.Unjudged {
-		out.reviews[o] = definitionReview{harm: tooManyDefinitions}
+		out.reviews[o] = definitionReview{otherHarm: tooManyDefinitions}
 	}
 	return out, nil
 }
 
 // add reviews the definitions that the rules read in one alternative.
-func (out *alternativeResults) add(result mgmtResult, definitions []*apply.Outcome, shown shownResults) {
+func (out *alternativeResults) add(result mgmtResult, pools []verdict.Pool, definitions []*apply.Outcome, shown shownResults) {
 	mgmt := result.mgmt
 	coverage := map[model.Reference]verdictCoverage{}
 	visitCovered(mgmt, result.Verdicts, func(ref model.Reference, c verdictCoverage) { coverage[ref] = max(coverage[ref], c) })
-	harmed := slices.DeleteFunc(result.Pools(mgmt.Desired, mgmt.Base), func(p verdict.Pool) bool { return gatedHarmOf(p) == machinesStay })
+	harmed := lists.Filter(pools, func(p verdict.Pool) bool { return gatedHarmOf(p) != machinesStay })
 
 	for _, o := range definitions {
 		review := definitionReview{coverage: coverage[o.Reference], controllers: result.controllers}
@@ -80,7 +83,7 @@ func (out *alternativeResults) add(result mgmtResult, definitions []*apply.Outco
 			isUser := users[verdict.DefinitionOf(p.Rollout)] || users[verdict.ClusterOf(p.Rollout)]
 			isReached := slices.Contains(p.Inputs, o.Reference) || p.Upgrade != "" && result.controllers.Rolls(o.Reference)
 			if (isUser || isReached && len(o.OnlyFor) == 0) && !shown.hasHarm(p, o) {
-				review.harm = cmp.Or(review.harm, describeHarm(p, o))
+				review.harmedPools = append(review.harmedPools, p)
 				out.pools = append(out.pools, possibleRollout{pool: p, definition: o})
 			}
 		}
@@ -93,7 +96,7 @@ func (out *alternativeResults) add(result mgmtResult, definitions []*apply.Outco
 			}
 			isError := f.Severity == model.Error
 			if isError {
-				review.harm = cmp.Or(review.harm, "if this one applies, "+f.Rule+" reports: "+f.Message)
+				review.otherHarm = cmp.Or(review.otherHarm, "if this one applies, "+f.Rule+" reports: "+f.Message)
 				f.Severity = model.Warning
 			}
 			if isError || f.Object.Reference() == o.Reference {
@@ -110,22 +113,6 @@ func gatedHarmOf(p verdict.Pool) harm {
 		return machinesDeleted
 	}
 	return harmOf(p.Rollout)
-}
-
-func describeHarm(p verdict.Pool, o *apply.Outcome) string {
-	effect := " may roll"
-	switch {
-	case p.How == rollout.Deleted:
-		effect = " may be deleted"
-	case p.GatedScaleDown != nil:
-		effect = " may lose machines to a scale-down"
-	case p.Replaces():
-		effect = " rolls"
-	}
-	if edits := editsIn(o, p); len(edits) > 0 {
-		effect += " (" + edits[0].Describe() + ")"
-	}
-	return "if this one applies, " + verdict.Title(p.Rollout) + effect
 }
 
 // editsIn returns the causes of a verdict that lie in the files of a definition.
@@ -194,7 +181,8 @@ func reviewsOf(mgmtResults []mgmtResult) map[*apply.Outcome]definitionReview {
 	for _, evaluated := range mgmtResults {
 		for o, review := range evaluated.alternatives.reviews {
 			review.coverage = max(review.coverage, all[o].coverage)
-			review.harm = cmp.Or(all[o].harm, review.harm)
+			review.harmedPools = slices.Concat(all[o].harmedPools, review.harmedPools)
+			review.otherHarm = cmp.Or(all[o].otherHarm, review.otherHarm)
 			all[o] = review
 		}
 	}

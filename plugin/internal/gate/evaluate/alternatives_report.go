@@ -69,6 +69,12 @@ func (r possibleRollout) reason() wording.Reason {
 	return dependsOnDefinition.With(r.definition.Kind, r.definition.Name)
 }
 
+// needsNote is false if a note under "Not evaluated" would only repeat two other places: the verdict of a NodePool
+// includes its reason, and a changed object that needs an approval has a note of its own.
+func (r possibleRollout) needsNote() bool {
+	return !r.pool.IsNodePool() || r.request == nil || r.definition.AssumesHelmSwitch
+}
+
 // withPossibleRollouts adds the results of the alternatives to those of a management cluster. It leaves out the pools
 // that the approval of a changed object covers, and returns them in coveredPools.
 func withPossibleRollouts(evaluated mgmtResult, requests requestIndex) mgmtResult {
@@ -114,8 +120,10 @@ func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, mgmt manageme
 			if !r.definition.AssumesHelmSwitch { // Such a verdict is unknown for this very reason.
 				r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
 			}
-			about := cmp.Or(mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout)), syncplan.LastManifest(r.definition))
-			v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: model.ReviewAdvice})
+			if r.needsNote() {
+				about := cmp.Or(mgmt.Latest(verdict.DefinitionOf(r.pool.Rollout)), syncplan.LastManifest(r.definition))
+				v.NotEvaluated = append(v.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: about.Ref(), Because: r.reason().String(), How: model.ReviewAdvice})
+			}
 		}
 		if isListed {
 			pools[i] = r.pool

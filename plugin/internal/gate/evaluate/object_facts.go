@@ -34,7 +34,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	mgmt := evaluated.mgmt
 	key := objectKeyOf(mgmt, c.object().Reference())
 	c.excluded = !mgmt.Selects(c.object())
-	c.coverage, c.harmIfApplied = f.reviews[c.outcome].coverage, f.reviews[c.outcome].harm
+	c.coverage, c.harmIfApplied = f.reviews[c.outcome].coverage, f.reviews[c.outcome].describeHarm(c.outcome, mgmt.Change.Units.Entries)
 	// A verdict does not vouch for another definition, unless both are deleted.
 	if !c.isFurther || c.action == deleted && syncplan.MayDelete(mgmt.Scope.Outcome(key.Reference)) {
 		c.coverage = max(c.coverage, f.coverage[key])

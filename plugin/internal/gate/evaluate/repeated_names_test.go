@@ -68,6 +68,17 @@ func TestSitesThatRepeatAConfigMap(t *testing.T) {
 		"an edit of the second counts the machines": {
 			change: replacing(east+west, "nosmt", "debug"), blocked: ifApplied, says: "NodePool west: rolls unknown Replace, 3 machines",
 		},
+		"its error counts the pools, and names the other file": {
+			change: replacing(east+west, "nosmt", "debug"), blocked: ifApplied + "2 NodePools roll ...; it is also defined in sites/east/tuning.yaml", omits: "not evaluated, unaccounted: it depends",
+		},
+		"a single pool is named": {change: replacing(tuningIn("examples", "quiet")+west, "nosmt", "debug"), blocked: ifApplied + "NodePool fleet/west rolls"},
+		"approve learns of the limit that its approval does not lift": {
+			change: replacing(east+west, "nosmt", "debug"), blocked: "rollout/too-many: the change may roll up to 6 machines",
+			option: func(o *evaluate.Options) {
+				o.Limits = gate.Limits{RequireApproval: true, MaxMachines: new(5)}
+				o.Acceptance.Approves = func(string) bool { return false }
+			},
+		},
 		"a label on the second passes": {
 			change: sides{east + west, east + poolIn("sites/west") + with(tuningIn("sites/west", "nosmt"), "  namespace: fleet\n", "  namespace: fleet\n  labels: {a: b}\n")},
 		},
