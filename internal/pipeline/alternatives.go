@@ -82,7 +82,7 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 		return nil
 	}
 	hidden := lists.Filter(p.hiddenDefinitions(s, key), func(o *apply.Outcome) bool {
-		return (o.Changes() || len(o.OnlyFor) > 0) && !o.IsSpare && !p.addsNothingTo(s.outcomes[o.Reference], o, key)
+		return (o.Changes() || o.Role == target.ReferenceTarget) && o.Role != target.SpareCopy && !p.addsNothingTo(s.outcomes[o.Reference], o, key)
 	})
 	if len(hidden) == 0 {
 		return nil
@@ -110,7 +110,7 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 // be nil, does not show: both are deleted, or another folder removes its copy or adds an equal one.
 func (p *partition) addsNothingTo(visible, hidden *apply.Outcome, key target.Key) bool {
 	switch {
-	case visible == nil, len(hidden.OnlyFor) > 0 && hidden.Whole() == visible:
+	case visible == nil, hidden.Role == target.ReferenceTarget && hidden.Whole() == visible:
 		return false
 	case mayBeDeleted(visible):
 		return mayBeDeleted(hidden)

@@ -54,8 +54,6 @@ type Outcome struct {
 	// Further has an outcome for each of the entry's further definitions. In those, Of is the outcome of the entry.
 	Further []*Outcome
 	Of      *Outcome
-	// AssumesHelmSwitch is true for a result of IfHelmSwitches.
-	AssumesHelmSwitch bool
 
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why wording.Reason
@@ -118,7 +116,7 @@ func (o *Outcome) Whole() *Outcome {
 func (o *Outcome) Definitions() []*Outcome {
 	all := []*Outcome{o}
 	for _, further := range o.Further {
-		if len(further.OnlyFor) == 0 {
+		if further.Role != target.ReferenceTarget {
 			all = append(all, further)
 		}
 	}

@@ -70,7 +70,7 @@ func findDeletions(outcomes []*Outcome) deletions {
 		targets:     lazyTargetContents(outcomes),
 	}
 	for _, o := range outcomes {
-		if !o.Action.mayDelete() || o.IsSpare { // Removing the bootstrap copy of flux-system deletes nothing.
+		if !o.Action.mayDelete() || o.Role == target.SpareCopy { // Removing the bootstrap copy of flux-system deletes nothing.
 			continue
 		}
 		if !definesReferencedKind(o, outcomes) {

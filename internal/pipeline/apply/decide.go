@@ -78,7 +78,7 @@ func (options Options) decideFurther(o *Outcome) {
 		further := &Outcome{Entry: e, Of: o}
 		options.decide(further)
 		o.Further = append(o.Further, further)
-		if o.Action == Unchanged && further.Changes() && len(e.OnlyFor) == 0 {
+		if o.Action == Unchanged && further.Changes() && e.Role != target.ReferenceTarget {
 			o.Action = Update // The manifests look equal, as when an encrypted value of that definition changes.
 		}
 	}
@@ -111,7 +111,7 @@ func (options Options) decideUpdate(o *Outcome) {
 	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
 		o.escalate(effect{Recreate, why})
 	}
-	if len(o.OnlyFor) > 0 {
+	if o.Role == target.ReferenceTarget {
 		return // The two definitions do not follow each other.
 	}
 

@@ -70,8 +70,9 @@ func IfHelmSwitches(outcomes []*Outcome) (possible []*Outcome) {
 			return e.object == o.Reference || e.object.Name == "" && e.object.GroupKind == o.GroupKind
 		}
 		if slices.ContainsFunc(editsByUnit[u], isAboutObject) {
-			switched := *o
-			switched.Of, switched.Further, switched.AssumesHelmSwitch = o, nil, true
+			switched, entry := *o, *o.Entry
+			entry.Role = target.OtherHelmOutput
+			switched.Entry, switched.Of, switched.Further = &entry, o, nil
 			switched.WhyMayChange = wording.Unstored("the change can bring another version of Helm, which renders " + o.Kind + " " + o.Name + " differently")
 			possible = append(possible, &switched)
 		}

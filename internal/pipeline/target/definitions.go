@@ -68,7 +68,7 @@ func (p *definitionPairer) pairAll() {
 	for _, pair := range p.unpaired() {
 		if !isJudged[cmp.Or(pair.base, pair.head)] {
 			spare := e.entryOf(pair)
-			spare.IsSpare = true
+			spare.Role = SpareCopy
 			e.Further = append(e.Further, spare)
 		}
 	}
@@ -222,6 +222,7 @@ func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Ent
 	add := func(pair definitionPair, u user) {
 		if byPair[pair] == nil {
 			byPair[pair] = e.entryOf(pair)
+			byPair[pair].Role = ReferenceTarget
 			entries = append(entries, byPair[pair])
 		}
 		byPair[pair].OnlyFor = append(byPair[pair].OnlyFor, u.Reference)

@@ -132,16 +132,35 @@ type Entry struct {
 	RenderedInHead, RenderedInBase []DeliveredObject
 	// Further has an entry for each definition but the first, with at most one object on each side; see definitions.go.
 	Further []*Entry
-	// IsSpare is true for a further definition in a plain file that is added or removed, and that no existing pool gets.
-	IsSpare bool
-	// OnlyFor, if set, are the objects whose reference to this name is added or removed. The entry then has a
-	// definition that they may get, and stands for no change of it.
+	// Role says what the entry stands for.
+	Role Role
+	// OnlyFor are the objects whose reference to this name is added or removed. It is set only for a ReferenceTarget.
 	OnlyFor []model.Reference
 	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
 	UndeliveredManifest *render.Object
 	// CopyOf is set if only a listing has this entry. It is the entry of the object that is really delivered.
 	CopyOf *Entry
 }
+
+// Role says what an Entry stands for. Every role but the first occurs only in a further entry or outcome.
+//
+//	Role             A change of the object?     What an approval is for
+//	Definition       yes                         the object
+//	SpareCopy        yes, but no pool gets it    nothing
+//	ReferenceTarget  no                          the pool
+//	OtherHelmOutput  no                          the release
+type Role int
+
+const (
+	// Definition is an object's first definition, or a further one that a pool may get.
+	Definition Role = iota
+	// SpareCopy is a further definition in a plain file that is added or removed, and that no existing pool gets.
+	SpareCopy
+	// ReferenceTarget is a definition that the objects in OnlyFor may get or lose, because their reference is edited.
+	ReferenceTarget
+	// OtherHelmOutput is what another version of Helm may render. It needs no repeated name; see apply.IfHelmSwitches.
+	OtherHelmOutput
+)
 
 // Comparison is the units and objects of both sides of a change, matched with each other.
 type Comparison struct {

@@ -76,18 +76,18 @@ func (out *alternativeResults) add(result mgmtResult, pools []verdict.Pool, defi
 	for _, o := range definitions {
 		review := definitionReview{coverage: coverage[o.Reference], controllers: result.controllers}
 		users := mgmt.Scope.Dependencies().Users(o.Reference)
-		if len(o.OnlyFor) > 0 {
+		if o.Role == target.ReferenceTarget {
 			users = mgmt.Scope.Dependencies().Users(o.OnlyFor...)
 		}
 		for _, p := range harmed {
 			isUser := users[verdict.DefinitionOf(p.Rollout)] || users[verdict.ClusterOf(p.Rollout)]
 			isReached := slices.Contains(p.Inputs, o.Reference) || p.Upgrade != "" && result.controllers.Rolls(o.Reference)
-			if (isUser || isReached && len(o.OnlyFor) == 0) && !shown.hasHarm(p, o) {
+			if (isUser || isReached && o.Role != target.ReferenceTarget) && !shown.hasHarm(p, o) {
 				review.harmedPools = append(review.harmedPools, p)
 				out.pools = append(out.pools, possibleRollout{pool: p, definition: o})
 			}
 		}
-		if len(o.OnlyFor) > 0 {
+		if o.Role == target.ReferenceTarget {
 			continue // The pair stands for no change of the object.
 		}
 		for _, f := range result.Findings {
@@ -157,7 +157,7 @@ func (s shownResults) hasHarm(p verdict.Pool, o *apply.Outcome) bool {
 	}
 	first := s.mgmt.Scope.Outcome(o.Reference)
 	switch changed := syncplan.LastManifest(o); {
-	case len(o.OnlyFor) > 0, changed == nil, own.How == rollout.Deleted:
+	case o.Role == target.ReferenceTarget, changed == nil, own.How == rollout.Deleted:
 		return true
 	case first == nil || syncplan.LastManifest(first) == nil: // The verdict was given without any definition.
 		return len(o.RenderedInHead) > 0 && len(editsIn(o, p)) == 0

@@ -48,10 +48,10 @@ func indexRequests(changes []Change) requestIndex {
 
 // of returns the approval that covers the pools which a definition harms, or nil.
 func (index requestIndex) of(definition *apply.Outcome) *approvalRequest {
-	switch {
-	case len(definition.OnlyFor) > 0:
+	switch definition.Role {
+	case target.ReferenceTarget:
 		return nil
-	case definition.AssumesHelmSwitch:
+	case target.OtherHelmOutput:
 		return index.byUnit[definition.RenderedInHead[0].Unit]
 	}
 	return index.byOutcome[definition.Whole()]
@@ -63,7 +63,7 @@ var dependsOnDefinition = wording.Phrase{
 }
 
 func (r possibleRollout) reason() wording.Reason {
-	if r.definition.AssumesHelmSwitch {
+	if r.definition.Role == target.OtherHelmOutput {
 		return r.definition.WhyMayChange
 	}
 	return dependsOnDefinition.With(r.definition.Kind, r.definition.Name)
@@ -72,7 +72,7 @@ func (r possibleRollout) reason() wording.Reason {
 // needsNote is false if a note under "Not evaluated" would only repeat two other places: the verdict of a NodePool
 // includes its reason, and a changed object that needs an approval has a note of its own.
 func (r possibleRollout) needsNote() bool {
-	return !r.pool.IsNodePool() || r.request == nil || r.definition.AssumesHelmSwitch
+	return !r.pool.IsNodePool() || r.request == nil || r.definition.Role == target.OtherHelmOutput
 }
 
 // withPossibleRollouts adds the results of the alternatives to those of a management cluster. It leaves out the pools
@@ -83,7 +83,7 @@ func withPossibleRollouts(evaluated mgmtResult, requests requestIndex) mgmtResul
 		switch r.request = requests.of(r.definition); {
 		case r.request != nil:
 			evaluated.coveredPools = append(evaluated.coveredPools, r)
-		case !r.definition.AssumesHelmSwitch: // The gap of the release decides whether that passes.
+		case r.definition.Role != target.OtherHelmOutput: // The gap of the release decides whether that passes.
 			uncovered = append(uncovered, r)
 		}
 	}
@@ -117,7 +117,7 @@ func (v *Verdicts) addPossibleRollouts(possible []possibleRollout, mgmt manageme
 			continue
 		}
 		if harmOf(r.pool.Rollout) != machinesStay {
-			if !r.definition.AssumesHelmSwitch { // Such a verdict is unknown for this very reason.
+			if r.definition.Role != target.OtherHelmOutput { // Such a verdict is unknown for this very reason.
 				r.pool.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.pool.How, Reason: r.reason(), Additional: true})
 			}
 			if r.needsNote() {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
@@ -143,7 +144,7 @@ func (p *precedent) appliesTo(other pipeline.Alternative) bool {
 
 func onlyEditsConfigMaps(a pipeline.Alternative) bool {
 	return !slices.ContainsFunc(a.Definitions, func(o *apply.Outcome) bool {
-		return o.GroupKind != manifest.ConfigMap || o.Action != apply.Update || !o.WhyMayChange.IsZero() || len(o.OnlyFor) > 0
+		return o.GroupKind != manifest.ConfigMap || o.Action != apply.Update || !o.WhyMayChange.IsZero() || o.Role == target.ReferenceTarget
 	})
 }
 

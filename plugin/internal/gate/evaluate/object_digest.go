@@ -62,7 +62,7 @@ func (r objectReporter) otherDefinitions(c *objectChange) []string {
 		return contents[min(1, len(contents)):]
 	}
 	return append(contents, lists.FilterMap(o.Definitions(), func(d *apply.Outcome) (string, bool) {
-		if !syncplan.MayDelete(d) || d.IsSpare || len(d.RenderedInBase) == 0 {
+		if !syncplan.MayDelete(d) || d.Role == target.SpareCopy || len(d.RenderedInBase) == 0 {
 			return "", false
 		}
 		return d.RenderedInBase[0].Unit.ManagementClusterPath, true

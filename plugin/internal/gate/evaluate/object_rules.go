@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -37,7 +38,7 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 		return Unaccounted, c.hazard
 	case c.harmIfApplied != "" && !c.excluded && !c.editsOnlyIgnoredMetadata():
 		return Unaccounted, c.whyDefinitionNeedsApproval()
-	case c.outcome != nil && c.outcome.IsSpare && !c.isUnrelated():
+	case c.outcome != nil && c.outcome.Role == target.SpareCopy && !c.isUnrelated():
 		return NoEffect, "several manifests define it, and no existing pool gets the one that is added or removed"
 	case c.isUnrelated() && c.renderedBy != "":
 		return Evaluated, "it is an input of " + c.renderedBy

@@ -93,7 +93,7 @@ func (f *finder) configsEditedByOtherUnits(appSet *target.Unit) (edited []target
 	}
 	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(appSet) })
 	definitions := lists.FlatMap(f.change.Units.Entries, func(e *target.Entry) []*target.Entry { return append([]*target.Entry{e}, e.Further...) })
-	for _, e := range lists.Filter(definitions, func(e *target.Entry) bool { return len(e.OnlyFor) == 0 }) {
+	for _, e := range lists.Filter(definitions, func(e *target.Entry) bool { return e.Role != target.ReferenceTarget }) {
 		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInBase) == 0 || len(e.RenderedInHead) == 0 {
 			continue
 		}
