@@ -107,7 +107,15 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 }
 
 // addsNothingTo reports whether the rules would learn nothing from a hidden definition that the visible one, which may
-// be nil, does not show: both are deleted, or another folder removes its copy or adds an equal one.
+// be nil, does not show: both are deleted, or another folder removes its copy or adds an equal one. For the scope
+// prod, whose rules read the template in prod/machines.yaml:
+//
+//	templates/old.yaml is removed        true, because the pools keep the visible one
+//	templates/new.yaml is added          true only if it equals the visible one
+//	templates/large.yaml is edited       false, because the pools may use it instead
+//	prod/more.yaml changes in any way    false, because the scope's own definitions are applied together
+//
+// A merged outcome stands for several folders, and so does not show that the pools keep a definition.
 func (p *partition) addsNothingTo(visible, hidden *apply.Outcome, key target.Key) bool {
 	switch {
 	case visible == nil, hidden.Role == target.ReferenceTarget && hidden.Whole() == visible:

@@ -189,7 +189,15 @@ func changedCandidates(before, after candidates) (changes [][2]providedObject) {
 }
 
 // hasStandIn reports whether the unit loses the definition that it read, and would be rendered with a copy that
-// nothing applies, or with the definition of another unit.
+// nothing applies, or with the definition of another unit:
+//
+//	shop/release.yaml     a HelmRelease that takes its values from the ConfigMap sizes
+//	shop/sizes.yaml       the ConfigMap that it read, which the change removes
+//	examples/sizes.yaml   a sample, which is now the nearest definition
+//
+// The release still renders, but the cluster may lack its values. If a controller applied the removed file, only a
+// definition in a new place that a controller applies counts as its successor. If the removed file was a plain one,
+// any definition does, except one that belonged to another unit, such as blog/sizes.yaml beside blog/release.yaml.
 func hasStandIn(before, after candidates) bool {
 	remains := func(p providedObject) bool { return len(after.byPlace[placeOf(p.provider)]) > 0 }
 	if len(before.used) == 0 || len(after.used) == 0 || slices.ContainsFunc(before.used, remains) {

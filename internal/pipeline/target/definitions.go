@@ -117,7 +117,17 @@ func (p *definitionPairer) pairWithNothing() {
 	}
 }
 
-// pairByUsers pairs the removed and the added definitions by what each user of the name gets before and after.
+// pairByUsers pairs the removed and the added definitions by what each user of the name gets before and after:
+//
+//	base                head                 what the pool gets
+//	east/pool.yaml      east/pool.yaml
+//	east/tuning.yaml    east/tuning.yaml     the same file, which is paired already
+//	west/pool.yaml      west/pool.yaml
+//	west/tuning.yaml    west/config/a.yaml   the new file in place of the old one, so these are a pair
+//	north/pool.yaml     north/pool.yaml
+//	north/tuning.yaml                        nothing, since the others belong to other sites, so this is a deletion
+//
+// A definition that Flux or Argo CD applies reaches the cluster wherever its file is, so folders do not pair it.
 func (p *definitionPairer) pairByUsers() {
 	e := p.entry
 	isLost := map[DeliveredObject]bool{}
@@ -193,7 +203,14 @@ func (p *definitionPairer) pairWithSuccessors(base DeliveredObject, successors, 
 	}
 }
 
-// mayReach reports whether an added definition may give an existing user what it could not get before.
+// mayReach reports whether an added definition may give an existing user what it could not get before. after has
+// the user's nearest definitions. Suppose that the sites east and west each have a pool and a ConfigMap. For the pool
+// in east, these new plain files give:
+//
+//	east/more/tuning.yaml   true, because it is below the pool's folder; so is one in that folder or above it
+//	south/tuning.yaml       false if south has a pool of its own, and east has a nearer definition
+//	examples/tuning.yaml    false if it repeats the content of west, unless it is now the only nearest definition
+//	zones/tuning.yaml       true if its content is new, because somebody may apply it to any site
 func (p *definitionPairer) mayReach(head DeliveredObject, after []DeliveredObject, u user, users usersOfName) bool {
 	switch {
 	case hasController(head), revision.Within(folderOf(head), u.folderInHead), revision.Within(u.folderInHead, folderOf(head)):

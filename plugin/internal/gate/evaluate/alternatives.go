@@ -150,6 +150,13 @@ func (s shownResults) hasFinding(f model.Finding) bool {
 }
 
 // hasHarm reports whether the pool's own verdict, and so its approval, already stands for what a further definition does.
+// p is the verdict with that definition, o. If not, o needs an approval of its own:
+//
+//	east/tuning.yaml    maxPods: 250 -> 300   the first definition, for which the pool's own verdict says "rolls"
+//	west/tuning.yaml    maxPods: 250 -> 300   true, because the pool's approval records this very data
+//	north/tuning.yaml   maxPods: 250 -> 500   false, because the pool's approval says nothing about 500
+//
+// A deleted pool can lose no more, and a removed definition or the target of a reference has no edit to approve.
 func (s shownResults) hasHarm(p verdict.Pool, o *apply.Outcome) bool {
 	own, hasVerdict := s.pools[verdict.KeyOf(p.Rollout)]
 	if !hasVerdict || gatedHarmOf(own) < gatedHarmOf(p) {
