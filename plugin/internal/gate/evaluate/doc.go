@@ -42,7 +42,7 @@
 //	acceptance_*.go                                   what follows from accepting a refusal
 //	scale_down*.go, machine_sets.go, namespaces.go    machines that are lost without a rollout
 //	unpruned.go, skipped_edits.go                     removals and edits that a sync does not apply
-//	controller*.go, definitions.go, schema_*.go       changed controllers and CRDs
+//	controller*.go, crds.go, schema_*.go              changed controllers and CRDs
 //	provider_edits.go, auto_node.go, kapp.go          edits whose effect depends on another tool
 //	disposition.go                                    the ways in which a change is accounted for
 //	object*.go, coverage.go, field*.go, harmless*.go  the dispositions of objects

@@ -76,7 +76,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	templates := sync.OnceValue(func() *templateUse { return findTemplateUse(mgmt) })
 
 	// The rules compare the base with the desired state. They are told what is deleted, since a pool may still need it.
-	ruleResult := rules.RunWithAlternatives(rules.Input{
+	ruleResult := rules.RunWithRepeatedPools(rules.Input{
 		Mgmt:      mgmt,
 		Config:    options.rulesConfig(),
 		Admission: in.admission,

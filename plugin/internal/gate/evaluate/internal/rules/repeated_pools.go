@@ -11,16 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// maxAlternatives limits how many definitions of one pool are evaluated.
-const maxAlternatives = 8
+// maxDefinitionsOfPool limits how many definitions of one pool are evaluated.
+const maxDefinitionsOfPool = 8
 
-// RunWithAlternatives is Run for input in which several files define the same pool, and the user applies
+// RunWithRepeatedPools is Run for input in which several files define the same pool, and the user applies
 // only one of them. Run calls such a pool unknown, since it cannot tell which.
 //
 // So the rules run again with only the first definition in the base and the head, then with only the second,
 // and so on. If the pool rolls every time, the choice does not matter, and it gets the verdict of the first
 // run, with the largest size of all runs.
-func RunWithAlternatives(in Input) Output {
+func RunWithRepeatedPools(in Input) Output {
 	result := Run(in)
 	headCopies := in.Mgmt.Desired.Copies()
 	if len(headCopies) == 0 {
@@ -33,7 +33,7 @@ func RunWithAlternatives(in Input) Output {
 	for i, p := range result.Pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		count := len(headCopies[ref])
-		canPairDefinitions := count == len(baseCopies[ref]) && count >= 2 && count <= maxAlternatives
+		canPairDefinitions := count == len(baseCopies[ref]) && count >= 2 && count <= maxDefinitionsOfPool
 		if p.Rolls != rollout.Unknown || !canPairDefinitions {
 			continue
 		}
