@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -139,7 +138,7 @@ func (s *manifestCollector) includeStandalonePool(ref model.Reference, pool roll
 		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
 	})
 	if len(s.excerpts) > 0 && s.base != nil { // Without a base, nothing is edited.
-		s.excerpts[0].supplements = append(s.excerpts[0].supplements, editedUserData(pool)...)
+		s.excerpts[0].supplements = append(s.excerpts[0].supplements, s.userDataSupplements(pool)...)
 	}
 	if !strings.HasSuffix(pool.Kind, "MachinePool") {
 		return
@@ -152,17 +151,6 @@ func (s *manifestCollector) includeStandalonePool(ref model.Reference, pool roll
 		}
 	})
 	s.includeHostedControlPlane(pool)
-}
-
-// editedUserData names the Secrets whose edit rolls a pool, so that an approval of its unchanged manifests does not
-// cover that. It records nothing of their values, since even a digest could reveal one.
-func editedUserData(pool rollout.Rollout) []Supplement {
-	editedObjects := lists.Distinct(lists.FlatMap(pool.Because, func(c rollout.Cause) []string { return c.Via }))
-	return lists.FilterMap(editedObjects, func(object string) (Supplement, bool) {
-		kind, _, _ := strings.Cut(object, " ") // The form is "Secret NAMESPACE/NAME".
-		holdsData := slices.ContainsFunc(kinds.SecretAndConfigMapKinds, func(gk model.GroupKind) bool { return gk.Kind == kind })
-		return Supplement{Name: "the user data in " + object, Digest: "edited", Changed: true}, holdsData
-	})
 }
 
 // includeHostedControlPlane adds a hosted control plane whose kind does not end in

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -80,12 +79,11 @@ func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 // causedOutsideUnit reports whether a manifest of another unit contributes to a rollout. For example,
 // the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
 func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
-	// A Secret is among the inputs of a MachinePool only if its user data is edited. It has no excerpt.
-	isUserDataOfOtherUnit := func(input model.Reference) bool {
-		o := getObject(m.Change.New, input)
-		return slices.Contains(kinds.SecretAndConfigMapKinds, input.GroupKind) && (o == nil || o.Origin.Unit != unit)
+	isOfOtherUnit := func(userData model.Reference) bool { // User data has no excerpt.
+		o := getObject(m.Change.New, userData)
+		return o == nil || o.Origin.Unit != unit
 	}
-	if r.Kind == "MachinePool" && slices.ContainsFunc(r.Inputs, isUserDataOfOtherUnit) {
+	if slices.ContainsFunc(EditedUserData(r), isOfOtherUnit) {
 		return true
 	}
 	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
