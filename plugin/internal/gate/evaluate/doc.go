@@ -33,6 +33,7 @@
 //	evaluate.go, options.go, result.go                Run, with its input and output
 //	gaps.go, unknown_output.go, unread_kinds.go       what follows from the gaps, and kinds to read again
 //	hidden_readers.go, placeholders.go                values whose reader or content is missing
+//	copied_values.go, visible_readers.go              values that a controller may copy
 //	generator_*.go, cluster_secrets.go                ApplicationSets that need data from outside git
 //	only_in_base.go, without_base.go                  input that lacks one side
 //	intermediate_states*.go                           a commit that reaches the cluster in steps
@@ -53,6 +54,7 @@
 //	machine_charts.go, declare_release.go             files that may be the values of a chart
 //	other_effects.go                                  what an error says about the rest of the change
 //	gate*.go, enforce.go, evidence.go, remedies.go    the decision, and its advice
+//	machine_limit.go                                  --max-machines for all management clusters together
 //	approver.go, subject.go, *approval*.go            which approval covers a change
 //	changing_units.go, repairs.go                     which pools the approval of a unit covers
 //	hidden_branches.go                                approvals of charts whose output may not show a change
