@@ -1,6 +1,6 @@
 // Package fakekube is an API server for tests of what a real one does not do on
 // demand: refuse, forget, expire, hang, and hold very many objects. It serves
-// discovery and lists, and counts what it is asked.
+// discovery and lists, honours selectors and roles, and counts what it is asked.
 package fakekube
 
 import (
@@ -139,7 +139,9 @@ func (s *Server) Kubeconfig(t testing.TB, namespace string, contexts ...string) 
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	parts := strings.Split(strings.Trim(r.URL.Path, "/"), "/")
-	switch {
+	switch target, isResource := targetOf(r); {
+	case isResource:
+		s.serve(w, r, target)
 	case parts[0] == "api" && len(parts) == 1:
 		reply(w, http.StatusOK, Object{"kind": "APIVersions", "versions": []string{"v1"}})
 	case parts[0] == "apis" && len(parts) == 1:
@@ -148,10 +150,6 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		reply(w, http.StatusOK, s.resources("", "v1"))
 	case parts[0] == "apis" && len(parts) == 3:
 		reply(w, http.StatusOK, s.resources(parts[1], parts[2]))
-	case parts[0] == "api":
-		s.serve(w, r, "", parts[2:])
-	case parts[0] == "apis" && len(parts) > 3:
-		s.serve(w, r, parts[1], parts[3:])
 	default:
 		fail(w, http.StatusNotFound)
 	}
@@ -181,14 +179,32 @@ func (s *Server) resources(group, version string) Object {
 	return Object{"kind": "APIResourceList", "groupVersion": path.Join(group, version), "resources": list}
 }
 
-// serve answers /RESOURCE, /namespaces/NS/RESOURCE and /namespaces/NS/RESOURCE/NAME.
-func (s *Server) serve(w http.ResponseWriter, r *http.Request, group string, parts []string) {
-	namespace := ""
-	if parts[0] == "namespaces" && len(parts) > 2 {
-		namespace, parts = parts[1], parts[2:]
+// target is what a request is about. Its name is empty for a list.
+type target struct{ group, namespace, resource, name string }
+
+// targetOf reads a path that ends in /RESOURCE, /namespaces/NS/RESOURCE or either with /NAME.
+func targetOf(r *http.Request) (t target, isResource bool) {
+	parts := strings.Split(strings.Trim(r.URL.Path, "/"), "/")
+	switch {
+	case parts[0] == "api" && len(parts) > 2:
+		parts = parts[2:]
+	case parts[0] == "apis" && len(parts) > 3:
+		t.group, parts = parts[1], parts[3:]
+	default:
+		return target{}, false
 	}
-	resource := parts[0]
-	i := slices.IndexFunc(s.Kinds, func(k Kind) bool { return k.Group == group && k.Resource == resource })
+	if parts[0] == "namespaces" && len(parts) > 2 {
+		t.namespace, parts = parts[1], parts[2:]
+	}
+	t.resource = parts[0]
+	if len(parts) == 2 {
+		t.name = parts[1]
+	}
+	return t, true
+}
+
+func (s *Server) serve(w http.ResponseWriter, r *http.Request, target target) {
+	i := slices.IndexFunc(s.Kinds, func(k Kind) bool { return k.Group == target.group && k.Resource == target.resource })
 	s.mu.Lock()
 	s.requests = append(s.requests, r.Method+" "+r.URL.RequestURI())
 	s.mu.Unlock()
@@ -201,22 +217,27 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request, group string, par
 		return
 	}
 	if s.Fail != nil {
-		if code := s.Fail(resource, namespace, r); code != 0 {
+		if code := s.Fail(target.resource, target.namespace, r); code != 0 {
 			fail(w, code)
 			return
 		}
 	}
-	if len(parts) == 2 {
-		s.one(w, resource, namespace, parts[1])
+	if target.name != "" {
+		s.one(w, s.Kinds[i], target.namespace, target.name)
 		return
 	}
-	s.list(w, r, s.Kinds[i], namespace)
+	s.list(w, r, s.Kinds[i], target.namespace)
 }
 
-func (s *Server) within(resource, namespace string) []Object {
+func (s *Server) within(k Kind, namespace string) []Object {
+	// Rancher's Clusters, for example, have the same resource name as Cluster API's.
+	isShared := slices.ContainsFunc(s.Kinds, func(other Kind) bool { return other.Resource == k.Resource && other.Group != k.Group })
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return lists.Filter(s.objects[resource], func(o Object) bool { return namespace == "" || meta(o)["namespace"] == namespace })
+	return lists.Filter(s.objects[k.Resource], func(o Object) bool {
+		isOfKind := !isShared || o["apiVersion"] == path.Join(k.Group, k.Version)
+		return isOfKind && (namespace == "" || meta(o)["namespace"] == namespace)
+	})
 }
 
 func meta(o Object) Object {
@@ -224,8 +245,8 @@ func meta(o Object) Object {
 	return m
 }
 
-func (s *Server) one(w http.ResponseWriter, resource, namespace, name string) {
-	for _, o := range s.within(resource, namespace) {
+func (s *Server) one(w http.ResponseWriter, k Kind, namespace, name string) {
+	for _, o := range s.within(k, namespace) {
 		if meta(o)["name"] == name {
 			reply(w, http.StatusOK, o)
 			return
@@ -236,7 +257,11 @@ func (s *Server) one(w http.ResponseWriter, resource, namespace, name string) {
 
 // list pages as an API server does; the token is the offset.
 func (s *Server) list(w http.ResponseWriter, r *http.Request, k Kind, namespace string) {
-	items := s.within(k.Resource, namespace)
+	items, err := selected(s.within(k, namespace), r)
+	if err != nil {
+		fail(w, http.StatusBadRequest)
+		return
+	}
 	from, _ := strconv.Atoi(r.URL.Query().Get("continue"))
 	to := len(items)
 	listMeta := Object{"resourceVersion": "1"}
