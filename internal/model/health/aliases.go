@@ -167,6 +167,9 @@ func CanExplainHealth(kind model.GroupKind) bool { return tree.CanExplainHealth(
 // plane has no Machines of its own: its members are in MachineDeployments.
 func IsEvidenceOnly(kind model.GroupKind) bool { return tree.IsRancherKind(kind) }
 
+// MarkedUnhealthy is the reason of the only Normal Event that is not routine.
+const MarkedUnhealthy = tree.MarkedUnhealthy
+
 // IsRoutineEvent reports whether an Event cannot explain a problem.
 func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Assessment is the health of a pool, with its cause and advice.
@@ -155,4 +156,4 @@ func (r *Report) Moves() bool { return r.hasWorkLeft }
 
 // Wanted lists the objects that would explain more about the cause, but are not in the input. A
 // reference without a name stands for all objects of the kind in the namespace.
-func (r *Report) Wanted() []model.Reference { return mergeRequests(r.missingObjects) }
+func (r *Report) Wanted() []model.Reference { return lists.Distinct(r.missingObjects) }

@@ -10,9 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxRequestsByName is how many objects of a kind are asked for by name. For more, one list is cheaper.
-const maxRequestsByName = 3
-
 // objectsToFetch lists the objects that the input lacks, and that could change the assessment. A run
 // against a cluster starts with a few kinds, then fetches these, and assesses again. Each
 // costs a request, so a step that is within its time limit asks for less than a failing one.
@@ -109,22 +106,4 @@ func missingList(t *tree.Tree, kind model.GroupKind, neighbor *model.Object) []m
 
 func allInNamespace(kind model.GroupKind, o *model.Object) model.Reference {
 	return model.Reference{GroupKind: kind, Namespace: o.Namespace}
-}
-
-// mergeRequests drops repeated references, and asks for a list instead of many objects of a kind.
-func mergeRequests(wanted []model.Reference) []model.Reference {
-	listOf := func(ref model.Reference) model.Reference {
-		return model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
-	}
-
-	var requests []model.Reference
-	for _, group := range lists.GroupBy(lists.Distinct(wanted), listOf) {
-		mayList := group[0].GroupKind != tree.DeploymentKind // for Deployments, we ask users only for the verb get
-		if len(group) > maxRequestsByName && mayList {
-			requests = append(requests, listOf(group[0]))
-		} else {
-			requests = append(requests, group...)
-		}
-	}
-	return requests
 }

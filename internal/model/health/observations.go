@@ -39,7 +39,7 @@ func Observe(r *Report) []*model.Object {
 func ObservationsOf(a Assessment) []Observation { return a.observations }
 
 // MissingForObserve lists the objects that Observe would have read, but are not in the input.
-func MissingForObserve(r *Report) []model.Reference { return mergeRequests(r.missingForObserve) }
+func MissingForObserve(r *Report) []model.Reference { return lists.Distinct(r.missingForObserve) }
 
 // ObserveOthers lists all that is abnormal in objects that belong to no pool, such as a spare host.
 func ObserveOthers(s *model.Snapshot, objects []*model.Object) []Observation {

@@ -16,8 +16,10 @@ import (
 const (
 	// maxCauseRounds is the length of the longest chain of references, from a Machine to an IP claim.
 	maxCauseRounds = 5
-	// maxCauseReads bounds the requests that the causes of a whole fleet may cost.
+	// maxCauseReads bounds the requests of each requestKind that the causes of a whole fleet may cost.
 	maxCauseReads = 1000
+	// maxRequestsByName is how many objects of a kind are asked for by name. For more, one list is cheaper.
+	maxRequestsByName = 3
 )
 
 // causeReader reads the objects that could explain why pools are unhealthy. Each may refer to another,
@@ -29,6 +31,8 @@ type causeReader struct {
 	rounds int
 	// attempts has the outcome of each reference that was requested.
 	attempts map[model.Reference]readAttempt
+	// sent counts the requests of each kind.
+	sent map[requestKind]int
 	// neededByPool has the objects and lists that each pool's diagnosis asked for, in any round.
 	neededByPool map[model.Reference][]model.Reference
 }
@@ -41,11 +45,29 @@ type readAttempt struct {
 	mayRetry bool
 }
 
+func (a readAttempt) wasRefused() bool { return a.problem != "" && !a.mayRetry }
+
+// causeRequest asks for one object or, without a name, for all of a kind in a namespace.
+type causeRequest struct {
+	ref  model.Reference
+	kind requestKind
+}
+
+// requestKind separates two budgets, so that one large pool cannot use up the requests of the others.
+type requestKind int
+
+const (
+	ordinary requestKind = iota
+	// inPlaceOfList is one of many requests by name, for a kind that may not be listed.
+	inPlaceOfList
+)
+
 func newCauseReader(req *Request, c *source.Cluster) *causeReader {
 	return &causeReader{
 		req:          req,
 		cluster:      c,
 		attempts:     map[model.Reference]readAttempt{},
+		sent:         map[requestKind]int{},
 		neededByPool: map[model.Reference][]model.Reference{},
 	}
 }
@@ -57,44 +79,77 @@ func (r *causeReader) readNext(ctx context.Context, explained explanation) ([]*m
 	}
 	r.rounds++
 
-	wanted := lists.Filter(r.collectNeeded(explained), func(ref model.Reference) bool {
-		_, requested := r.attempts[ref]
-		return !requested
-	})
-	wanted = wanted[:min(len(wanted), maxCauseReads-len(r.attempts))]
-
-	results := live.Causes(ctx, r.cluster, wanted)
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-
+	// A refused list leads to requests by name.
 	var objects []*model.Object
-	for i, result := range results {
-		objects = append(objects, result.Objects...)
-
-		attempt := readAttempt{problem: result.Refusal}
-		if result.Err != nil {
-			attempt = readAttempt{problem: mask.Message(result.Err.Error()), mayRetry: true}
+	for {
+		wanted := r.takeNewRequests(explained)
+		if len(wanted) == 0 {
+			return objects, nil
 		}
-		r.attempts[wanted[i]] = attempt
+		results := live.Causes(ctx, r.cluster, wanted)
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+
+		for i, result := range results {
+			objects = append(objects, result.Objects...)
+
+			attempt := readAttempt{problem: result.Refusal}
+			if result.Err != nil {
+				attempt = readAttempt{problem: mask.Message(result.Err.Error()), mayRetry: true}
+			}
+			r.attempts[wanted[i]] = attempt
+		}
 	}
-	return objects, nil
 }
 
-// collectNeeded returns the distinct objects that the diagnoses lack, and records them for each pool.
-func (r *causeReader) collectNeeded(explained explanation) []model.Reference {
-	var all []model.Reference
+// takeNewRequests returns the requests of the diagnoses that were not made before, as far as the budgets allow.
+// It also records all requests for each pool.
+func (r *causeReader) takeNewRequests(explained explanation) []model.Reference {
+	var wanted []model.Reference
+	isWanted := map[model.Reference]bool{}
 	for _, diagnosis := range r.diagnosesToComplete(explained) {
-		needed := diagnosis.Wanted()
+		requests := r.requestsFor(diagnosis.Wanted())
 		if r.readsAllRelatedObjects(explained) {
-			needed = append(needed, health.MissingForObserve(diagnosis)...)
+			requests = append(requests, r.requestsFor(health.MissingForObserve(diagnosis))...)
 		}
 
 		poolRef := diagnosis.Pool.Reference()
-		r.neededByPool[poolRef] = lists.Distinct(append(r.neededByPool[poolRef], needed...))
-		all = append(all, needed...)
+		for _, request := range requests {
+			r.neededByPool[poolRef] = append(r.neededByPool[poolRef], request.ref)
+			if _, wasSent := r.attempts[request.ref]; !wasSent && !isWanted[request.ref] && r.sent[request.kind] < maxCauseReads {
+				wanted, isWanted[request.ref] = append(wanted, request.ref), true
+				r.sent[request.kind]++
+			}
+		}
+		r.neededByPool[poolRef] = lists.Distinct(r.neededByPool[poolRef])
 	}
-	return lists.Distinct(all)
+	return wanted
+}
+
+// requestsFor returns the requests that read the needed objects, given the answers so far. It asks for a list
+// instead of many objects of a kind, unless the role permits only get, as those of earlier releases do.
+func (r *causeReader) requestsFor(needed []model.Reference) []causeRequest {
+	listOf := func(ref model.Reference) model.Reference {
+		return model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
+	}
+
+	var requests []causeRequest
+	for _, refs := range lists.GroupBy(needed, listOf) {
+		kind, list := inPlaceOfList, listOf(refs[0])
+		switch first, wasSent := r.attempts[refs[0]]; {
+		case len(refs) <= maxRequestsByName:
+			kind = ordinary
+		case live.MayList(list.GroupKind) && !r.attempts[list].wasRefused():
+			kind, refs = ordinary, []model.Reference{list}
+		case !wasSent || first.wasRefused(): // One answer shows whether the role permits get.
+			refs = refs[:1]
+		}
+		for _, ref := range refs {
+			requests = append(requests, causeRequest{ref, kind})
+		}
+	}
+	return requests
 }
 
 // readsAllRelatedObjects reports whether all objects of a pool are read, even if it is Healthy. That costs
@@ -134,10 +189,10 @@ func (r *causeReader) noteUnreadObjects(explained explanation) {
 
 func (r *causeReader) notesAbout(missing []model.Reference) []string {
 	var notes []string
-	for _, ref := range missing {
-		attempt, requested := r.attempts[ref]
+	for _, request := range r.requestsFor(missing) {
+		attempt, requested := r.attempts[request.ref]
 		switch {
-		case !requested && len(r.attempts) == maxCauseReads:
+		case !requested && r.sent[request.kind] == maxCauseReads:
 			notes = append(notes, "some objects were skipped to limit the load on the API server; name the pool to read them")
 		case attempt.problem != "":
 			notes = append(notes, "the root cause may be in an object that could not be read: "+attempt.problem)

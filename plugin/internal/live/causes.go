@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
@@ -14,6 +15,11 @@ type Cause struct {
 	// Refusal says why the user may not read them. Err is any other failure.
 	Refusal string
 	Err     error
+}
+
+// MayList reports whether to ask for a list of a kind. The roles of explain grant only get on some kinds.
+func MayList(gk model.GroupKind) bool {
+	return !slices.ContainsFunc(source.ExplainResources(), func(r source.Resource) bool { return r.GroupKind() == gk && !r.List })
 }
 
 // Causes reads each reference: one object or, without a name, a kind in a namespace.

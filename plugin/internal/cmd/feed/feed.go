@@ -71,7 +71,7 @@ func WriteJSON(w io.Writer, e Event) error {
 		WaitingFor: printable(e.WaitingFor), Message: printable(e.Message), ExitCode: e.ExitCode,
 	}
 	if c := e.Cause; c != nil {
-		out.Cause = &pool.Cause{Object: c.Object, Reason: printable(c.Reason), Message: printable(c.Text)}
+		out.Cause = &pool.Cause{Object: c.Object, Condition: printable(c.Condition), Reason: printable(c.Reason), Message: printable(c.Text)}
 	}
 	var line bytes.Buffer
 	enc := json.NewEncoder(&line)

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/jsonscan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
@@ -26,20 +27,34 @@ const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.i
 // listInto adds the objects of one list to out. If the list is complete, it records that too, so that a
 // rule can tell an object that does not exist from one that was not read.
 func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
-	var list []*model.Object
-	if c.cache != nil {
-		list, err = c.cache.list(ctx, r, namespace)
-	} else {
-		list, _, err = c.listFromServer(ctx, r, namespace)
+	for _, r.fields = range fieldSelectorsOf(r) {
+		var list []*model.Object
+		if c.cache != nil {
+			list, err = c.cache.list(ctx, r, namespace)
+		} else {
+			list, _, err = c.listFromServer(ctx, r, namespace)
+		}
+		if err != nil {
+			return err
+		}
+		out.objects = append(out.objects, list...)
 	}
-	if err != nil {
-		return err
-	}
-	out.objects = append(out.objects, list...)
 	if r.listsCompletely() {
 		out.complete = append(out.complete, scope{r.GroupKind(), namespace})
 	}
 	return nil
+}
+
+// fieldSelectorsOf returns the field selector of each request that a list takes. Events are too many to read
+// them all, and those that can explain a problem take two requests, because a selector has no "or".
+func fieldSelectorsOf(r Resource) []string {
+	switch {
+	case r.GroupKind() == health.EventKind:
+		return []string{"type=Warning", "type!=Warning,reason=" + health.MarkedUnhealthy}
+	case r.Suffices != "":
+		return []string{"metadata.name=" + r.Suffices}
+	}
+	return []string{""}
 }
 
 // listsCompletely reports whether no selector hides objects from the caller. One by cluster name hides
@@ -97,16 +112,13 @@ func isList(page model.Value) bool {
 	return page.Get("items").Present() || strings.HasSuffix(page.Get("kind").Text(), "List")
 }
 
-// withSelectors limits a list to one name (Suffices), to labels, or to Warning Events.
+// withSelectors limits a list or a watch by fields and labels.
 func withSelectors(req *rest.Request, r Resource) *rest.Request {
-	if r.Suffices != "" {
-		req.Param("fieldSelector", "metadata.name="+r.Suffices)
+	if r.fields != "" {
+		req.Param("fieldSelector", r.fields)
 	}
 	if r.Labels != "" {
 		req.Param("labelSelector", r.Labels)
-	}
-	if r.Kind == "Event" {
-		req.Param("fieldSelector", "type=Warning")
 	}
 	return req
 }

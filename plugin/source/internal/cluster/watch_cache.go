@@ -58,9 +58,9 @@ type watchCache struct {
 }
 
 type streamKey struct {
-	group, version, resource string
-	namespace, labels, name  string
-	metadata                 bool
+	group, version, resource  string
+	namespace, labels, fields string
+	metadata                  bool
 	// invalidatesGets marks a stream that keeps no objects, and only drops the cachedGets that have changed.
 	invalidatesGets bool
 }
@@ -141,7 +141,7 @@ func (w *watchCache) getOrAddStream(key streamKey, r Resource) *watchStream {
 // list asks the server only the first time. The result must not be changed.
 func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]*model.Object, error) {
 	w.mu.Lock()
-	s := w.getOrAddStream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, name: r.Suffices, metadata: r.Metadata}, r)
+	s := w.getOrAddStream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, fields: r.fields, metadata: r.Metadata}, r)
 	w.mu.Unlock()
 	s.startOnce.Do(func() {
 		var version string
