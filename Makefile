@@ -75,11 +75,12 @@ test-helm-controller: build
 	@hack/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
 
 # Reverts, exceptions, split commits, repeated names and other layouts, derived from every case that
-# compares two revisions, and random histories of 100 pull requests each.
+# compares two revisions, and random histories of 100 pull requests each. Also every case in a cluster.
 HISTORIES ?= 6
 laws:
 	go test ./plugin/e2e/check -run '^TestHistory' -timeout 120m -args -history-seed $(SEED) -histories $(HISTORIES) -pull-requests 100
 	go test ./plugin/e2e/cases -run '^TestLaw' -timeout 120m -args -seed $(SEED) -law-cases 0
+	ROLLOUT_PIN_SAMPLE=all go test ./plugin/e2e/parity -skip '^TestIntegration' -timeout 120m
 
 # Clusters that are like others get the answer that each gets alone, from any seed:
 #   make twins SEED=4711 FLEETS=5000

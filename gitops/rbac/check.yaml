@@ -80,6 +80,7 @@ rules:
   - terraformclusters
   - terraformmachinepools
   - terraformmachinepooltemplates
+  - hetznerbaremetalhosts
   - metal3datatemplates
   verbs:
   - list
@@ -196,6 +197,8 @@ rules:
   - machinepools
   - machinesets
   - machines
+  - machinehealthchecks
+  - machinedrainrules
   verbs:
   - get
 - apiGroups:
@@ -229,5 +232,11 @@ rules:
   - capi-provider.agent-install.openshift.io
   resources:
   - agentmachinetemplates
+  verbs:
+  - get
+- apiGroups:
+  - ipam.cluster.x-k8s.io
+  resources:
+  - '*'
   verbs:
   - get

@@ -51,6 +51,16 @@ rules:
   - rke2configs
   - kthreesconfigs
   - k0scontrollerconfigs
+  - k0sworkerconfigs
+  - eksconfigs
+  - nodeadmconfigs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - bootstrap.cluster.x-k8s.io
+  resources:
   - kubeadmconfigtemplates
   verbs:
   - get
@@ -61,6 +71,15 @@ rules:
   - '*'
   verbs:
   - get
+  - list
+  - watch
+- apiGroups:
+  - vmware.infrastructure.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+  - list
   - watch
 - apiGroups:
   - capi-provider.agent-install.openshift.io
@@ -99,11 +118,19 @@ rules:
   - get
   - watch
 - apiGroups:
+  - cluster.x-k8s.io
+  resources:
+  - clusterclasses
+  verbs:
+  - get
+  - watch
+- apiGroups:
   - agent-install.openshift.io
   resources:
   - agents
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - kubevirt.io
@@ -112,6 +139,7 @@ rules:
   - virtualmachineinstances
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - cdi.kubevirt.io
@@ -126,6 +154,7 @@ rules:
   - baremetalhosts
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - ipam.metal3.io
@@ -147,6 +176,7 @@ rules:
   - workflows
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - ipam.cluster.x-k8s.io

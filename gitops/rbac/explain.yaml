@@ -57,9 +57,19 @@ rules:
   resources:
   - kubeadmconfigs
   - rke2configs
-  - talosconfigs
   - kthreesconfigs
   - k0scontrollerconfigs
+  - k0sworkerconfigs
+  - eksconfigs
+  - nodeadmconfigs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - bootstrap.cluster.x-k8s.io
+  resources:
+  - talosconfigs
   - kubeadmconfigtemplates
   verbs:
   - get
@@ -70,6 +80,15 @@ rules:
   - '*'
   verbs:
   - get
+  - list
+  - watch
+- apiGroups:
+  - vmware.infrastructure.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+  - list
   - watch
 - apiGroups:
   - capi-provider.agent-install.openshift.io
@@ -108,11 +127,19 @@ rules:
   - get
   - watch
 - apiGroups:
+  - cluster.x-k8s.io
+  resources:
+  - clusterclasses
+  verbs:
+  - get
+  - watch
+- apiGroups:
   - agent-install.openshift.io
   resources:
   - agents
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - kubevirt.io
@@ -121,6 +148,7 @@ rules:
   - virtualmachineinstances
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - cdi.kubevirt.io
@@ -135,6 +163,7 @@ rules:
   - baremetalhosts
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - ipam.metal3.io
@@ -156,6 +185,7 @@ rules:
   - workflows
   verbs:
   - get
+  - list
   - watch
 - apiGroups:
   - ipam.cluster.x-k8s.io

@@ -11,7 +11,7 @@ rules:
 - apiGroups: [cluster.x-k8s.io]
   resources: [clusterclasses]
   verbs: [get, list, watch]
-- apiGroups: [bootstrap.cluster.x-k8s.io, controlplane.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io]
+- apiGroups: [bootstrap.cluster.x-k8s.io, controlplane.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, vmware.infrastructure.cluster.x-k8s.io]
   resources: ["*"]
   verbs: [get, list, watch]
 - apiGroups: [""]

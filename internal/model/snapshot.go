@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 )
 
 // Snapshot is an immutable set of Kubernetes objects, indexed by group, kind, namespace and name. It
@@ -38,6 +40,8 @@ type Problem struct {
 	Kind     GroupKind
 	Evidence string
 	Message  string
+	// Refusal is the request that RBAC refused. It is zero for any other problem.
+	Refusal access.Refusal
 	// How says what the user can do.
 	How string
 	// Idle is true for a file that is not applied to any cluster. Its problem matters only if the file

@@ -31,6 +31,17 @@ func UnrenderedExports(s *Side) []*model.Object {
 	return unitDefinitions(s.Plain)
 }
 
+// ExportsWithInputs lists the objects that RenderEditedExports compares with the base: the unrendered exports,
+// and those of their sources and values that the side has. It leaves out Secrets, which are never read.
+func ExportsWithInputs(s *Side) []*model.Object {
+	exports := UnrenderedExports(s)
+	inputs := lists.FilterMap(lists.FlatMap(exports, sourcesAndValues), func(ref model.Reference) (*model.Object, bool) {
+		o, found := s.Plain.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return o, found && ref.GroupKind != manifest.Secret
+	})
+	return append(exports, inputs...)
+}
+
 // RenderEditedExports returns the two sides, with the exports that the head edits rendered like
 // manifests. The base may be nil.
 func RenderEditedExports(head, base *Side) (newHead, newBase *Side, err error) {

@@ -7,13 +7,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
+const controllerPurpose = "a controller"
+
 // auxiliaryGroups are the API groups that have only auxiliary kinds, each with their purpose.
 var auxiliaryGroups = map[string]string{
 	"addons." + wellknown.ClusterAPIGroup:                       "an add-on",
 	"ipam." + wellknown.ClusterAPIGroup:                         "an IP pool",
-	"operator." + wellknown.ClusterAPIGroup:                     "a controller",
-	wellknown.ClusterctlGroup:                                   "a controller",
-	wellknown.RuntimeGroup:                                      "a controller",
+	"operator." + wellknown.ClusterAPIGroup:                     controllerPurpose,
+	wellknown.ClusterctlGroup:                                   controllerPurpose,
+	wellknown.RuntimeGroup:                                      controllerPurpose,
 	"bootstrap.aws.infrastructure." + wellknown.ClusterAPIGroup: "an identity",
 }
 
@@ -40,4 +42,11 @@ func Purpose(gk model.GroupKind) string {
 		}
 	}
 	return auxiliaryGroups[gk.Group]
+}
+
+// IsOptionalInBase reports whether a change can be judged without the old objects of a kind. That holds for
+// the auxiliary kinds, except for a controller, whose upgrade can replace machines.
+func IsOptionalInBase(gk model.GroupKind) bool {
+	purpose := Purpose(gk)
+	return purpose != "" && purpose != controllerPurpose
 }

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -34,11 +35,14 @@ type trial struct {
 	held  []*object
 	// input is what `check` gets with --filename. It is empty for `explain`.
 	input []*object
+	// savedAt is the time of a dump for `explain`.
+	savedAt time.Time
 }
 
 // regressions are in every sample, because a cluster once gave another answer for them.
 var regressions = []string{
 	"live-health-check-a", "live-old-template-a", "live-unlisted-clusters-a", "live-unlisted-pools-a",
+	"np-older-operator-a", "follow-cannot-join-ignition-storage", "edited-export", "form-generic-control-plane",
 	"loop-in-events-a", "class-unreadable-a", "many-machines-a",
 }
 
@@ -219,6 +223,7 @@ func servedKinds(objects []*object) []schema.GroupVersionKind {
 	for _, kind := range []string{"Cluster", "ClusterClass", "MachineDeployment", "MachinePool", "MachineSet", "Machine", "MachineHealthCheck"} {
 		all = append(all, schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: kind})
 	}
+	all = append(all, schema.GroupVersionKind{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta2", Kind: "KubeadmControlPlane"})
 	for _, kind := range []string{"NodePool", "HostedCluster", "HostedControlPlane"} {
 		all = append(all, schema.GroupVersionKind{Group: "hypershift.openshift.io", Version: "v1beta1", Kind: kind})
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
@@ -30,7 +29,11 @@ func readChange(c casetest.Case, args []string) (trial, bool) {
 	held, baseErr := readObjects(c, valuesOf(args, "--base"), namespace)
 	input, inputErr := readObjects(c, valuesOf(args, "-f"), namespace)
 	flags := flagsOf(args, "-f", "-n", "--now", "--profile", "--feature-gates", "--set", "--set-from", "--max-minor-skew")
-	return trial{held: held, input: input, flags: flags}, baseErr == nil && inputErr == nil && len(input) > 0
+	// The snapshot command replaces values by checksums, so no cluster holds its objects.
+	isSnapshot := slices.ContainsFunc(held, func(o *object) bool {
+		return o.GetAnnotations()["rollout-pin.dev/snapshot-format"] != "" || o.GetLabels()["rollout-pin.dev/desired"] != ""
+	})
+	return trial{held: held, input: input, flags: flags}, baseErr == nil && inputErr == nil && len(input) > 0 && !isSnapshot
 }
 
 // gateRoles are the files below gitops with the roles of the gate.
@@ -47,6 +50,9 @@ func gate(flags []string, base string) []string {
 }
 
 func compareCheck(t *testing.T, server apiServer, tr trial) {
+	tr.held = withProofOfAbsence(tr.held, tr.input, func(kind string) bool {
+		return isPool(kind) || slices.Contains([]string{"Cluster", "ClusterClass", "Machine", "MachineSet", "HostedCluster", "ConfigMap"}, kind)
+	})
 	c := load(t, server, tr)
 	saved := c.save(t, servedKinds(slices.Concat(tr.held, tr.input)))
 	compare := func(t *testing.T, tr trial, roles []string) {
@@ -61,11 +67,8 @@ func compareCheck(t *testing.T, server apiServer, tr trial) {
 				rules = append(rules, listsOfCheckOnly...)
 			}
 			live, refused := c.run(t, rules, gate(flags, "live")...)
-			assert.Empty(t, urlsOf(refused), "refused to %s", name)
-			assertSameAnswer(t, tr, answerOf(t, fromFile), answerOf(t, live))
-			if t.Failed() {
-				return
-			}
+			require.Empty(t, urlsOf(slices.DeleteFunc(refused, isAboutConfigMaps)), "refused to %s", name)
+			requireSameAnswer(t, tr, answerOf(t, fromFile), answerOf(t, live))
 		}
 	}
 	t.Run("whole", func(t *testing.T) { compare(t, tr, gateRoles) })
@@ -94,19 +97,41 @@ type answer struct {
 	// results are the verdicts other than "no", and the errors.
 	results []string
 	notes   []string
+	// messages has the message of each error, to explain a difference.
+	messages map[string]string
+}
+
+func requireSameAnswer(t *testing.T, tr trial, fromFile, live answer) {
+	if fromFile.code == live.code && slices.Equal(fromFile.results, live.results) {
+		return
+	}
+	if reason := intendedDifference(tr, fromFile, live); reason != "" {
+		t.Skip("the answers differ on purpose: ", reason)
+	}
+	t.Fatalf("the file gives %s, but the cluster gives %s", fromFile.minus(live), live.minus(fromFile))
+}
+
+// minus describes the exit code, and what the other answer lacks.
+func (a answer) minus(other answer) string {
+	results := lists.Map(onlyIn(a.results, other.results), func(result string) string { return result + a.messages[result] })
+	return fmt.Sprintf("exit code %d with %q and the notes %q", a.code, results, onlyIn(a.notes, other.notes))
+}
+
+func onlyIn(these, others []string) []string {
+	return lists.Filter(these, func(text string) bool { return !slices.Contains(others, text) })
 }
 
 func answerOf(t *testing.T, result program.Result) answer {
 	report := decode[struct {
 		Rollouts []struct{ Kind, Name, Pool, Rolls string }
 		Findings []struct {
-			Rule, Severity, Subject string
-			Suppressed              any
+			Rule, Severity, Subject, Message string
+			Suppressed                       any
 		}
 		NotEvaluated []struct{ ID string }
 	}](t, result)
 
-	a := answer{code: result.Code}
+	a := answer{code: result.Code, messages: map[string]string{}}
 	for _, r := range report.Rollouts {
 		if r.Rolls != "no" {
 			a.results = append(a.results, fmt.Sprintf("%s/%s rolls: %s", r.Kind, cmp.Or(r.Name, r.Pool), r.Rolls))
@@ -115,6 +140,7 @@ func answerOf(t *testing.T, result program.Result) answer {
 	for _, f := range report.Findings {
 		if f.Severity == "error" && f.Suppressed == nil {
 			a.results = append(a.results, f.Rule+" "+f.Subject)
+			a.messages[f.Rule+" "+f.Subject] = ": " + f.Message
 		}
 	}
 	for _, note := range report.NotEvaluated {

@@ -30,12 +30,10 @@ func explainTrials(t *testing.T) []trial { return trialsOf(t, "explain", readDum
 
 func readDump(c casetest.Case, args []string) (trial, bool) {
 	held, err := readObjects(c, valuesOf(args, "-f"), "default")
-	now := valuesOf(args, "--now")
+	savedAt, timeErr := time.Parse(time.RFC3339, strings.Join(valuesOf(args, "--now"), ""))
 	hasPool := slices.ContainsFunc(held, func(o *object) bool { return isPool(o.GetKind()) && o.Object["status"] != nil })
-	if err != nil || len(now) != 1 || !hasPool {
-		return trial{}, false
-	}
-	return trial{held: held, flags: flagsOf(args, "--now", "--stuck-after", "--operator-generation")}, true
+	flags := flagsOf(args, "--now", "--stuck-after", "--operator-generation")
+	return trial{held: held, flags: flags, savedAt: savedAt}, err == nil && timeErr == nil && hasPool
 }
 
 var isPool = regexp.MustCompile(`^(NodePool|MachineDeployment|MachinePool|\w+ControlPlane)$`).MatchString
@@ -53,9 +51,14 @@ type poolID struct{ Kind, Namespace, Name string }
 func compareExplain(t *testing.T, server apiServer, tr trial) {
 	// wait has no flag for the time, so the dump moves to the present.
 	now := time.Now().Truncate(time.Second)
-	saved, err := time.Parse(time.RFC3339, valuesOf(tr.flags, "--now")[0])
-	require.NoError(t, err)
-	held := withProofOfAbsence(withoutSecretData(shifted(t, tr.held, now.Sub(saved))))
+	held := asExplainReadsThem(shifted(t, tr.held, now.Sub(tr.savedAt)))
+	hasNodePools := slices.ContainsFunc(held, func(o *object) bool { return o.GetKind() == "NodePool" })
+	held = withProofOfAbsence(held, nil, func(kind string) bool {
+		if kind == "Cluster" || kind == "HostedCluster" {
+			return hasNodePools == (kind == "HostedCluster")
+		}
+		return slices.Contains([]string{"Machine", "MachineSet", "MachineDeployment", "Secret"}, kind)
+	})
 	served := servedKinds(held)
 	c := server(t, held, served)
 
@@ -87,10 +90,10 @@ func compareExplain(t *testing.T, server apiServer, tr trial) {
 
 	rules := slices.Concat(role(t, shippedRoles, "rbac/explain-no-secrets.yaml"), role(t, shippedRoles, "rbac/wait.yaml"), furtherGroups(held, "get", "list", "watch"))
 	waited, refused := c.run(t, rules, slices.Concat([]string{"wait", "-A", "-o", "json", "--timeout", "1ns", "--keep-waiting"}, flagsOf(flags, "--stuck-after"))...)
-	assert.Empty(t, urlsOf(slices.DeleteFunc(refused, asksForCredentials)), "refused to wait.yaml")
+	assert.Empty(t, urlsOf(slices.DeleteFunc(slices.DeleteFunc(refused, asksForCredentials), isAboutConfigMaps)), "refused to wait.yaml")
 	named := causesOfWait(t, waited)
 	for id, d := range want {
-		if (d.Health == "Stuck" || d.Health == "Degraded") && named[id].Cause != d.Cause {
+		if (d.Health == "Stuck" || d.Health == "Degraded") && named[id].Cause != d.Cause && !waitsForEdit(named[id]) {
 			// A time limit may have ended since explain ran.
 			later := diagnoses(t, program.Run(t, append(explainAt(time.Now()), "-f", readable)...))
 			assert.Equal(t, later[id].Cause, named[id].Cause, "wait on %v: %s", id, waited.Stderr)
@@ -132,17 +135,20 @@ func diagnoses(t *testing.T, result program.Result) map[poolID]diagnosis {
 	return all
 }
 
-// causesOfWait returns the first state that wait printed for each pool.
-func causesOfWait(t *testing.T, result program.Result) map[poolID]diagnosis {
-	all := map[poolID]diagnosis{}
+type waitEvent struct {
+	poolID
+	diagnosis
+	WaitingFor string
+}
+
+// causesOfWait returns the first event that wait printed for each pool.
+func causesOfWait(t *testing.T, result program.Result) map[poolID]waitEvent {
+	all := map[poolID]waitEvent{}
 	for line := range strings.Lines(result.Stdout) {
-		var event struct {
-			poolID
-			diagnosis
-		}
+		var event waitEvent
 		require.NoError(t, json.Unmarshal([]byte(line), &event))
 		if _, isKnown := all[event.poolID]; !isKnown {
-			all[event.poolID] = event.diagnosis
+			all[event.poolID] = event
 		}
 	}
 	return all

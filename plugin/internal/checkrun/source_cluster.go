@@ -33,7 +33,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	// A HelmRelease that was exported with `kubectl get` is rendered only if it differs from the live one.
-	stored, err := r.Cluster.Counterparts(ctx, pipeline.UnrenderedExports(head))
+	stored, err := r.Cluster.Counterparts(ctx, pipeline.ExportsWithInputs(head))
 	if err != nil {
 		return nil, s.Hint(err)
 	}

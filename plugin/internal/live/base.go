@@ -50,12 +50,15 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	}
 	running := controllers.Snapshot().All()
 	needs.addControllerChanges(advisory.Changes(running, desired.All()))
-	running, err = appendLiveObjects(ctx, c, running, relevantControllerRefs(desired))
+	running, err = appendLiveObjects(ctx, c, running, relevantControllerRefs(desired, needs))
 	if err != nil {
 		return State{}, err
 	}
 
 	reading, err := c.List(ctx, needs.listings())
+	if err == nil && needs.addUsers(desired, reading.Snapshot()) {
+		reading, err = c.List(ctx, needs.listings())
+	}
 	if err != nil {
 		return State{}, err
 	}
@@ -158,32 +161,26 @@ func absentAPINote(kind source.Resource) model.NotEvaluated {
 	}
 }
 
-// readByName reads the named objects into r. This project's RBAC roles cannot cover a provider's own
-// API group, so a forbidden read there gets a different "not evaluated" note.
+// readByName reads the named objects into r.
 func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
 	referenced := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
-	var standard, providerGroup []model.Reference
-	for _, ref := range named {
-		// A reference such as infrastructureRef shows that an object of an unknown group is a provider's.
-		isReferenced := referenced.RoleOf(ref) != kinds.Unrelated
-		if isReferenced && !kinds.IsMachineAPIGroup(ref.Group) {
-			providerGroup = append(providerGroup, ref)
-		} else {
-			standard = append(standard, ref)
+	// The id of its "not evaluated" note decides what a forbidden read means for the gate.
+	noteID := func(ref model.Reference) string {
+		switch isPart := referenced.RoleOf(ref) != kinds.Unrelated; {
+		case isPart && !kinds.IsMachineAPIGroup(ref.Group): // Our roles cannot cover a provider's own API group.
+			return "provider-group"
+		case !isPart && kinds.IsOptionalInBase(ref.GroupKind):
+			return evidence.OptionalRead
 		}
+		return source.TemplateEvidence
 	}
-
-	more, err := c.FollowAll(ctx, standard, source.TemplateEvidence)
-	if err != nil {
-		return err
+	for _, refs := range lists.GroupBy(named, noteID) {
+		more, err := c.FollowAll(ctx, refs, noteID(refs[0]))
+		if err != nil {
+			return err
+		}
+		r.Add(more)
 	}
-	r.Add(more)
-
-	more, err = c.FollowAll(ctx, providerGroup, "provider-group")
-	if err != nil {
-		return err
-	}
-	r.Add(more)
 	return nil
 }
 

@@ -98,7 +98,6 @@ func capacityKinds(o *model.Object) []string {
 	}
 
 	var (
-		bareMetalHost         = capacity.BareMetalHostKind.Kind
 		metal3IPPool          = capacity.Metal3PoolKind.Kind
 		inClusterIPPool       = capacity.InClusterIPPoolKind.Kind
 		globalInClusterIPPool = capacity.GlobalPoolKind.Kind
@@ -107,8 +106,8 @@ func capacityKinds(o *model.Object) []string {
 	var out []string
 	claims, _ := provider.ClaimsOf(o.Kind)
 	// Tinkerbell's Hardware is never listed: it holds the bootstrap data of its machine.
-	if claims.HostKind == bareMetalHost {
-		out = append(out, bareMetalHost)
+	if claims.HostKind != "" && claims.HostKind != capacity.HardwareKind.Kind {
+		out = append(out, claims.HostKind)
 	}
 	// Metal3's machines name their IP pools indirectly, in a Metal3DataTemplate.
 	if dataTemplate := claims.Via; dataTemplate.Kind != "" && o.Mentions(dataTemplate.Field) {

@@ -60,18 +60,22 @@ func listingOfConfigMap(o *model.Object) source.Listing {
 	return source.Listing{Resource: r, Namespaces: []string{o.Namespace}}
 }
 
-// relevantControllerRefs says where to look for the controllers that the manifests do not install, but
-// whose release decides how a Kubernetes version rolls out. That is Cluster API if a worker pool is pinned
-// to a version of its own, and the kubeadm provider if a control plane has a version.
-func relevantControllerRefs(desired *model.Snapshot) []model.Reference {
-	var refs []model.Reference
-	if slices.ContainsFunc(desired.All(), install.HasPins) {
-		refs = install.DefaultObjects(provider.ControllerLabelled("cluster-api"))
+// relevantControllerRefs says where to look for the controllers that the manifests do not install, but whose
+// release decides what a change does. Each release of Cluster API and its kubeadm providers supports only some
+// Kubernetes versions and upgrades, and older releases of HyperShift roll NodePools for more edits.
+func relevantControllerRefs(desired *model.Snapshot, needs *listNeeds) []model.Reference {
+	var controllers []string
+	hasVersion := slices.ContainsFunc(desired.All(), install.HasControlPlaneVersion)
+	if hasVersion || len(needs.deployments) > 0 || slices.ContainsFunc(desired.All(), install.HasPins) {
+		controllers = append(controllers, "cluster-api", "bootstrap-kubeadm")
 	}
-	if slices.ContainsFunc(desired.All(), install.HasControlPlaneVersion) {
-		refs = append(refs, install.DefaultObjects(provider.ControllerLabelled(install.KubeadmControlPlane))...)
+	if hasVersion {
+		controllers = append(controllers, install.KubeadmControlPlane)
 	}
-	return refs
+	if needs.hasNodePools {
+		controllers = append(controllers, install.HyperShift)
+	}
+	return lists.FlatMap(controllers, func(name string) []model.Reference { return install.DefaultObjects(provider.ControllerLabelled(name)) })
 }
 
 // appendLiveObjects appends the referenced objects to running, unless they are absent, forbidden or

@@ -10,7 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -22,7 +24,7 @@ type listNeeds struct {
 
 	// These are for Cluster API.
 	hasClusterAPI     bool
-	hasClusterClass   bool
+	hasClusterClass   bool // a ClusterClass, or one of its templates
 	clusterNamespaces []string
 	deployments       []string // the names of the MachineDeployments
 
@@ -66,15 +68,48 @@ func (n *listNeeds) addHostedCluster(namespace, cluster string) {
 	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, nodepool.ControlPlaneNamespace(namespace, cluster))
 }
 
+// addUsers adds the needs of the listed objects that use a manifest, and reports whether there is more to list.
+// A template does not show that a ClusterClass refers to it, nor a ConfigMap that it configures a NodePool.
+func (n *listNeeds) addUsers(desired, listed *model.Snapshot) (needsMore bool) {
+	isDesired := func(ref model.Reference) bool {
+		_, found := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return found
+	}
+	usesManifest := func(class *model.Object) bool { return slices.ContainsFunc(manifest.References(class), isDesired) }
+	hasAllClusters := listed.Complete(manifest.Cluster, "")
+	if !n.hasClusterClass && !hasAllClusters && slices.ContainsFunc(listed.List(manifest.ClusterClass, ""), usesManifest) {
+		n.hasClusterClass, needsMore = true, true
+	}
+
+	if n.looksForNodePools() {
+		for _, pool := range listed.List(nodepool.NodePoolKind, "") {
+			if slices.Contains(n.hostedNamespaces, pool.Namespace) {
+				n.add(pool)
+				needsMore = true
+			}
+		}
+	}
+	return needsMore
+}
+
+// looksForNodePools reports whether the manifests have ConfigMaps beside Cluster API's objects, and no NodePool.
+// Those are usually add-ons, so HyperShift's other kinds are listed only if their namespace has a NodePool.
+func (n *listNeeds) looksForNodePools() bool {
+	return n.hasNodeConfig && n.hasClusterAPI && !n.hasNodePools
+}
+
 // listings returns the list requests.
 func (n *listNeeds) listings() []source.Listing {
 	var out []source.Listing
 	if n.hasClusterAPI {
 		out = n.clusterAPIListings()
 	}
-	// A ConfigMap beside Cluster API objects is not taken for NodePool configuration.
-	mayConfigureNodePools := n.hasNodeConfig && !n.hasClusterAPI
-	if n.hasNodePools || mayConfigureNodePools {
+	switch {
+	case n.looksForNodePools():
+		nodePools := source.PoolResources()[0]
+		nodePools.Primary, nodePools.Evidence = false, evidence.OptionalRead
+		out = append(out, baseListing(nodePools, n.hostedNamespaces, false))
+	case n.hasNodePools, n.hasNodeConfig:
 		out = append(out, n.hyperShiftListings()...)
 	}
 	return out

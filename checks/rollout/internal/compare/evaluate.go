@@ -65,6 +65,7 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 	m := newAssessment(in)
 	result := check(newChange(m))
 	result.NotEvaluated = append(result.NotEvaluated, m.danglingReferenceNotes()...)
+	result.NotEvaluated = append(result.NotEvaluated, m.uncomparedUserDataNotes()...)
 	for _, o := range in.Removed {
 		p := m.removedPool(o)
 		m.addDependenciesAndSize(p)

@@ -7,14 +7,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // References lists the objects to fetch from a cluster before a change can be compared. These are the
 // ones that the comparison needs, and that base (the old state, as fetched so far) lacks:
 //
 //   - the old versions of the desired objects, and what they newly refer to;
+//   - what the affected pools and their Clusters refer to, before and after the change;
 //   - the templates of the affected ClusterClasses;
-//   - the infrastructure of MachinePools;
+//   - the infrastructure and bootstrap configuration of MachinePools;
 //   - the bootstrap configurations and infrastructure of control plane Machines.
 func References(desired, base *model.Snapshot) []model.Reference {
 	refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
@@ -27,6 +29,13 @@ func References(desired, base *model.Snapshot) []model.Reference {
 		for _, ref := range addedReferences(old, o) {
 			refs.add(ref)
 		}
+	}
+
+	for _, o := range affectedOwners(desired, base) {
+		for _, ref := range machineReferences(o) {
+			refs.add(ref)
+		}
+		refs.addRef(o.Get("spec", "controlPlaneRef"), o.Namespace) // That of a topology too, which may be in any API group.
 	}
 
 	both := []*model.Snapshot{desired, base}
@@ -42,9 +51,12 @@ func References(desired, base *model.Snapshot) []model.Reference {
 		refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
 
-	if slices.ContainsFunc(desired.Kinds(), affectsMachinePools) {
-		for _, pool := range base.List(MachinePoolKind, "") {
-			refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
+	affectsAllPools := slices.ContainsFunc(desired.Kinds(), affectsMachinePools)
+	for _, pool := range base.List(MachinePoolKind, "") {
+		mayHaveUserData := len(desired.List(secretKind, pool.Namespace)) > 0
+		if affectsAllPools || mayHaveUserData {
+			refs.addRef(pool.Get(InfrastructurePath...), pool.Namespace)
+			refs.addRef(pool.Get(bootstrapPath...), pool.Namespace)
 		}
 	}
 
@@ -56,6 +68,25 @@ func References(desired, base *model.Snapshot) []model.Reference {
 		}
 	}
 	return refs.found
+}
+
+// affectedOwners returns the pools, control planes and Clusters of the input, those of the base that are in the
+// input or refer to an object of it, and the Clusters of all these. The rules compare the whole of a machine
+// before and after a change: a flag is a new problem only if the template that the pool leaves lacks it.
+func affectedOwners(desired, base *model.Snapshot) []*model.Object {
+	isDesired := func(ref model.Reference) bool {
+		_, found := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return found
+	}
+	isAffected := func(o *model.Object) bool {
+		return kinds.HasVerdict(o.GroupKind()) && (isDesired(o.Reference()) || slices.ContainsFunc(machineReferences(o), isDesired))
+	}
+
+	owners := lists.Filter(slices.Concat(desired.All(), base.All()), isAffected)
+	clusters := lists.FilterMap(owners, func(o *model.Object) (*model.Object, bool) {
+		return base.Get(ClusterKind, o.Namespace, model.Clusters{}.Of(o))
+	})
+	return append(owners, clusters...)
 }
 
 // affectsMachinePools reports whether an edit of an object of the kind can change MachinePools

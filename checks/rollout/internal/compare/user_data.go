@@ -17,6 +17,8 @@ import (
 //	kind: MachinePool
 //	spec: {template: {spec: {bootstrap: {dataSecretName: workers-user-data}}}}
 
+var secretKind = model.GroupKind{Kind: "Secret"}
+
 // userDataEdit is a change of one key of a Secret from which a pool's user data is made.
 type userDataEdit struct {
 	// source is the Secret after the change, or the SealedSecret or ExternalSecret that makes it.
@@ -142,4 +144,27 @@ func (m *assessment) withUserDataEdits(result outcome, p *pool) outcome {
 		Because: "new user data replaces the nodes of " + p.title() + ", and it is unknown whether the edit of " + source.Kind + " " + source.Name + " changes that data",
 		How:     "compare the old and the new value of the key " + edits[0].key + " that the pool's cluster gets",
 	})
+}
+
+// uncomparedUserDataNotes names the Secrets of the input that hold the user data of a running pool, and that
+// the base lacks. That is always so for a live base.
+func (m *assessment) uncomparedUserDataNotes() []model.NotEvaluated {
+	var notes []model.NotEvaluated
+	for _, old := range m.Base.List(MachinePoolKind, "") {
+		if !ownership.IsFromCluster(old) {
+			continue
+		}
+		for _, ref := range provider.FollowedContent(old, m.newStore.resolve(old, InfrastructurePath...), m.newStore.resolve(old, bootstrapPath...)) {
+			name := ref.Holder(old.Namespace)
+			secret, isInInput := m.New.Get(secretKind, name.Namespace, name.Name)
+			if isInInput && name.GroupKind == secretKind && len(m.oldStore.sourceIndex(m.Base)[name]) == 0 && (m.Selects(old) || m.Selects(secret)) {
+				notes = append(notes, model.NotEvaluated{
+					ID:      "secret-value",
+					Because: "Secret " + name.Namespace + "/" + name.Name + " was not compared with its old value, and new user data replaces the nodes of MachinePool " + old.Name,
+					How:     "check edits of the Secret with --base-ref in CI",
+				})
+			}
+		}
+	}
+	return notes
 }

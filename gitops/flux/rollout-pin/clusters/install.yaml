@@ -83,6 +83,7 @@ rules:
   - terraformclusters
   - terraformmachinepools
   - terraformmachinepooltemplates
+  - hetznerbaremetalhosts
   - metal3datatemplates
   verbs:
   - list
@@ -180,6 +181,8 @@ rules:
   - machinepools
   - machinesets
   - machines
+  - machinehealthchecks
+  - machinedrainrules
   verbs:
   - get
 - apiGroups:
@@ -213,6 +216,12 @@ rules:
   - capi-provider.agent-install.openshift.io
   resources:
   - agentmachinetemplates
+  verbs:
+  - get
+- apiGroups:
+  - ipam.cluster.x-k8s.io
+  resources:
+  - '*'
   verbs:
   - get
 - apiGroups:

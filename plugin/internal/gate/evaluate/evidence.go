@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
 // With --base live, RBAC may forbid listing a kind. If that is MachineDeployment, every pool would look new,
@@ -16,6 +17,9 @@ import (
 // statusKinds only describe progress and health, so no verdict depends on them. A comparison of two git
 // revisions has none of them either.
 var statusKinds = []string{"Node", "Machine", "MachineSet", "CustomResourceDefinition", "ExtensionConfig", "IgnitionPayload"}
+
+// optionalEvidence are the purposes of the reads whose refusal gives only a note.
+var optionalEvidence = []string{capacity.NoteID, install.ReleaseEvidence, evidence.OptionalRead}
 
 // blockingReadFailures lists the kinds that a verdict depends on and that the cluster refused to list. The
 // live snapshot may be nil.
@@ -40,20 +44,19 @@ func blockingReadFailures(desired, live *model.Snapshot, machineKinds []kinds.Li
 	return lists.Distinct(out)
 }
 
-// refusedReads lists all kinds that could not be listed, whether or not they block the gate. A problem
-// without a kind is about a file. base may be nil.
+// refusedReads lists all reads that RBAC refused, whether or not they block the gate. base may be nil.
 func refusedReads(base *model.Snapshot, others []model.Problem) []model.Problem {
 	if base == nil {
 		return nil
 	}
-	return lists.Filter(slices.Concat(base.Problems(), others), func(p model.Problem) bool { return p.Kind.Kind != "" })
+	return lists.Filter(slices.Concat(base.Problems(), others), func(p model.Problem) bool { return p.Refusal.Verb != "" })
 }
 
 // verdictNeeds reports whether a verdict depends on the kind that could not be listed. A problem's
 // Evidence names the purpose of the read, such as counting hosts and IP addresses (capacity).
 func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {
 	switch {
-	case slices.Contains(statusKinds, p.Kind.Kind), p.Evidence == capacity.NoteID, p.Evidence == install.ReleaseEvidence:
+	case slices.Contains(statusKinds, p.Kind.Kind), slices.Contains(optionalEvidence, p.Evidence):
 		return false
 	case len(desired.List(p.Kind, "")) > 0:
 		return true

@@ -49,6 +49,9 @@ const (
 	PreflightSettings = "preflight-settings"
 )
 
+// OptionalRead is the id of the note about a refused read without which the input can still be judged.
+const OptionalRead = "optional-read"
+
 // PreflightBypass is the id of the note that Flux does not wait for a preflight.
 const PreflightBypass = "preflight-bypass"
 
@@ -331,7 +334,13 @@ var kinds = []Kind{
 	{
 		ID:    "live-read",
 		Title: "The API server denied access to objects that the verdict depends on",
-		Fix:   "Apply the roles in gitops/rbac.",
+		Fix:   "Add the RBAC rule that the report names to your role.",
+	},
+	{
+		ID:       OptionalRead,
+		Title:    "The API server denied access to objects without which the input can still be judged, such as health checks",
+		Fix:      "Add the RBAC rule that the report names to your role.",
+		Optional: true,
 	},
 	{
 		ID:       APINotInstalled,
@@ -359,7 +368,7 @@ var kinds = []Kind{
 	},
 	{
 		ID:       SecretValue,
-		Title:    "A preflight cannot see the new value of a Secret that machines depend on",
+		Title:    "A Secret that machines depend on could not be compared with the cluster",
 		Fix:      "Check edits of the Secret with --base-ref in CI.",
 		Optional: true,
 	},

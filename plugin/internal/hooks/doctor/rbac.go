@@ -58,7 +58,7 @@ func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedNa
 		return nil, err
 	}
 	var denied []string
-	for _, request := range lists.FlatMap(rules, requestsOf) {
+	for _, request := range slices.DeleteFunc(lists.FlatMap(rules, requestsOf), isOptionalRequest) {
 		allowed, err := c.cluster.Can(ctx, account, request)
 		if err != nil {
 			return nil, err
@@ -90,23 +90,20 @@ func (c *checker) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, e
 		return nil, err
 	}
 	return lists.Filter(rules, func(rule rbacv1.PolicyRule) bool {
-		if isOptionalRule(rule) {
-			return false
-		}
 		return slices.ContainsFunc(served.Groups, func(group metav1.APIGroup) bool { return group.Name == rule.APIGroups[0] })
 	}), nil
 }
 
-// isOptionalRule reports whether the roles that earlier releases generated lack a rule. They still work,
-// and in the few cases where the Job needs such a rule, its own report says so.
-func isOptionalRule(rule rbacv1.PolicyRule) bool {
-	switch rule.APIGroups[0] {
-	case kinds.AgentProvider:
-		return slices.Equal(rule.Resources, []string{"agentmachinetemplates"})
-	case wellknown.K0rdentGroup:
-		return slices.Equal(rule.Resources, []string{"managements"})
-	}
-	return false
+// isOptionalRequest reports whether the roles that earlier releases generated lack a permission. They still
+// work, and in the few cases where the Job needs that permission, its own report says so.
+func isOptionalRequest(request authorizationv1.ResourceAttributes) bool {
+	return slices.Contains([]authorizationv1.ResourceAttributes{
+		{Verb: "get", Group: kinds.AgentProvider, Resource: "agentmachinetemplates"},
+		{Verb: "get", Group: wellknown.K0rdentGroup, Resource: "managements"},
+		{Verb: "get", Group: wellknown.ClusterAPIGroup, Resource: "machinehealthchecks"},
+		{Verb: "get", Group: wellknown.ClusterAPIGroup, Resource: "machinedrainrules"},
+		{Verb: "list", Group: wellknown.InfrastructureGroup, Resource: "hetznerbaremetalhosts"},
+	}, request)
 }
 
 func requestsOf(rule rbacv1.PolicyRule) (requests []authorizationv1.ResourceAttributes) {

@@ -31,7 +31,9 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	})
 	// Unlike `check`, it does not predict whether nodes can be drained.
 	for i, rule := range role.Rules {
-		role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return name == "machinedrainrules" })
+		if slices.Contains(rule.Verbs, "list") {
+			role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return name == "machinedrainrules" })
+		}
 	}
 
 	gettableByGroup := map[string][]string{wellknown.ArgoGroup: {"applications", "applicationsets"}}

@@ -4,10 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
@@ -31,11 +29,7 @@ func (r refusedReads) remedy() string {
 	if len(r) == 0 {
 		return ""
 	}
-	resources := lists.Map(r, func(p model.Problem) string {
-		plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Group: p.Kind.Group, Kind: p.Kind.Kind})
-		return plural.GroupResource().String()
-	})
-	return display.Clean("grant permission to read " + strings.Join(lists.SortedUnique(resources), ", ") + ", for example with the roles in gitops/rbac")
+	return display.Clean(access.Advice(lists.Map(r, func(p model.Problem) access.Refusal { return p.Refusal })...))
 }
 
 // joinNotes replaces the notes about the refusals by one. A single note stays as it is.

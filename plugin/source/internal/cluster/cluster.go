@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
@@ -156,7 +157,10 @@ func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	case r.Primary:
 		return fmt.Errorf("the cluster has no %s: the API is not installed", r)
 	default:
-		out.addProblem(r, r.String()+" are not installed in "+c.title(), "install the API, or give the objects as files")
+		out.problems = append(out.problems, model.Problem{
+			Kind: r.GroupKind(), Evidence: r.Evidence,
+			Message: r.String() + " are not installed in " + c.title(), How: "install the API, or give the objects as files",
+		})
 	}
 	return nil
 }
@@ -192,21 +196,21 @@ func (c *Cluster) handleListError(r Resource, namespace string, err error, out *
 	if r.Primary || !isTolerable {
 		return c.listError(r, err)
 	}
-	where, role := "in the cluster", "a ClusterRole"
+	where := "in the cluster"
 	if namespace != "" {
-		where, role = "in namespace "+namespace, "a Role"
+		where = "in namespace " + namespace
 	}
 	message := fmt.Sprintf("%s refuses to list %s %s", c.title(), r, where)
 	if gone {
 		message = fmt.Sprintf("%s no longer has %s", c.title(), r)
 	}
-	out.addProblem(r, message, fmt.Sprintf("grant the verb list on %s, for example with %s as in gitops/rbac", r, role))
+	out.addRefusal(r, access.List, message)
 	return nil
 }
 
 func (c *Cluster) listError(r Resource, err error) error {
 	if apierrors.IsForbidden(err) {
-		return fmt.Errorf("list %s: %w: the command needs this permission, see gitops/rbac", r, err)
+		return fmt.Errorf("list %s: %w: %s", r, err, access.Advice(refusalOf(r, access.List)))
 	}
 	return fmt.Errorf("list %s: %w", r, err)
 }
@@ -248,8 +252,9 @@ func (c *Cluster) title() string {
 	return "cluster " + c.Context
 }
 
-func (r *Reading) addProblem(res Resource, message, how string) {
+func (r *Reading) addRefusal(res Resource, verb, message string) {
+	refusal := refusalOf(res, verb)
 	r.problems = append(r.problems, model.Problem{
-		Kind: model.GroupKind{Group: res.Group, Kind: res.Kind}, Evidence: res.Evidence, Message: message, How: how,
+		Kind: res.GroupKind(), Evidence: res.Evidence, Message: message, Refusal: refusal, How: access.Advice(refusal),
 	})
 }

@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -16,7 +17,7 @@ const parallelGets = 16
 // Follow reads a referenced object. ok is false if it does not exist, is forbidden, or is of a kind
 // that the cluster lacks.
 func (c *Cluster) Follow(ctx context.Context, ref model.Reference) (o *model.Object, ok bool, err error) {
-	o, err = c.follow(ctx, ref)
+	o, _, err = c.follow(ctx, ref)
 	if apierrors.IsForbidden(err) {
 		err = nil
 	}
@@ -26,12 +27,13 @@ func (c *Cluster) Follow(ctx context.Context, ref model.Reference) (o *model.Obj
 // FollowAll reads referenced objects, and skips those that do not exist. For each forbidden kind, it
 // records a problem with evidence as the id of its "not evaluated" note.
 func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidence string) (*Reading, error) {
-	found, refused := make([]*model.Object, len(refs)), make([]error, len(refs))
+	found, refused := make([]*model.Object, len(refs)), make([]*Resource, len(refs))
 	err := parallel.UntilError(ctx, parallelGets, refs, func(ctx context.Context, i int, ref model.Reference) error {
-		o, err := c.follow(ctx, ref)
+		o, resource, err := c.follow(ctx, ref)
 		found[i] = o
-		if apierrors.IsForbidden(err) {
-			refused[i] = err
+		if apierrors.IsForbidden(err) && resource.Name != "" { // Without a name, discovery was refused.
+			resource.Evidence = evidence
+			refused[i] = &resource
 			return nil
 		}
 		return err
@@ -46,20 +48,20 @@ func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidenc
 		}
 		if refused[i] != nil && !reported[ref.GroupKind] {
 			reported[ref.GroupKind] = true
-			out.addProblem(Resource{Group: ref.Group, Kind: ref.Kind, Evidence: evidence},
-				fmt.Sprintf("%s refuses to get objects of the kind %s.%s", c.title(), ref.Kind, ref.Group), "grant the verb get on them, for example with a ClusterRole as in gitops/rbac")
+			out.addRefusal(*refused[i], access.Get, fmt.Sprintf("%s refuses to get objects of the kind %s.%s", c.title(), ref.Kind, ref.Group))
 		}
 	}
 	return out, nil
 }
 
-// follow returns nil if the object or its kind does not exist.
-func (c *Cluster) follow(ctx context.Context, ref model.Reference) (*model.Object, error) {
+// follow returns nil if the object or its kind does not exist. It also returns the resource that it asked for.
+func (c *Cluster) follow(ctx context.Context, ref model.Reference) (*model.Object, Resource, error) {
 	served, err := c.apis.find(ctx, Resource{Group: ref.Group, Name: "*", Prefer: c.Versions[ref.GroupKind], Matches: func(kind string) bool { return kind == ref.Kind }})
 	if err != nil || len(served) == 0 {
-		return nil, err
+		return nil, Resource{}, err
 	}
-	return c.get(ctx, served[0], ref.Namespace, ref.Name)
+	o, err := c.get(ctx, served[0], ref.Namespace, ref.Name)
+	return o, served[0], err
 }
 
 // Serves reports whether the cluster has a resource.

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
 // Resource is a kind that a command reads from clusters. Both the requests and the RBAC roles are made
@@ -46,6 +47,8 @@ type Resource struct {
 
 	// ofClusters is true if Labels selects every object of some Clusters.
 	ofClusters bool
+	// fields is the field selector of one request.
+	fields string
 }
 
 // OfClusters limits a list to the objects of the named Clusters, by Cluster API's cluster-name label.
@@ -87,13 +90,13 @@ var (
 	// machineSourceResources are the configurations, templates and controllers from which machines were
 	// made.
 	machineSourceResources = []Resource{
-		{Group: wellknown.BootstrapGroup, Name: "kubeadmconfigs", Kind: "KubeadmConfig", Get: true, Evidence: "pool-machines"},
-		{Group: wellknown.BootstrapGroup, Name: "rke2configs", Kind: "RKE2Config", Get: true, Evidence: "pool-machines"},
+		bootstrapConfig("KubeadmConfig"), bootstrapConfig("RKE2Config"), bootstrapConfig("KThreesConfig"),
+		bootstrapConfig("K0sControllerConfig"), bootstrapConfig("K0sWorkerConfig"), bootstrapConfig("EKSConfig"), bootstrapConfig("NodeadmConfig"),
+		// A TalosConfig holds credentials, so no role may list them.
 		{Group: wellknown.BootstrapGroup, Name: "talosconfigs", Kind: "TalosConfig", Get: true, Evidence: "pool-machines"},
-		{Group: wellknown.BootstrapGroup, Name: "kthreesconfigs", Kind: "KThreesConfig", Get: true, Evidence: "pool-machines"},
-		{Group: wellknown.BootstrapGroup, Name: "k0scontrollerconfigs", Kind: "K0sControllerConfig", Get: true, Evidence: "pool-machines"},
 		{Group: wellknown.BootstrapGroup, Name: "kubeadmconfigtemplates", Kind: "KubeadmConfigTemplate", Get: true, Evidence: "pool-machines"},
-		{Group: wellknown.InfrastructureGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.InfrastructureGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, List: true, Evidence: "pool-machines"},
+		{Group: supervisorGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, List: true, Evidence: "pool-machines"},
 		{Group: kinds.AgentProvider, Name: "*", Matches: func(string) bool { return true }, Get: true, List: true, Optional: true, Evidence: "pool-machines"},
 		{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
 		{Group: wellknown.ClusterctlGroup, Name: "providers", Kind: "Provider", List: true, Optional: true, Evidence: "controllers"},
@@ -103,6 +106,7 @@ var (
 		{Version: "v1", Name: "events", Kind: "Event", List: true, Evidence: "pool-machines"},
 		{Group: wellknown.ClusterAPIGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
 		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: kinds.NamedLikeControlPlane, Get: true, Evidence: "control-planes"},
+		{Group: wellknown.ClusterAPIGroup, Name: "clusterclasses", Kind: "ClusterClass", Get: true, Evidence: "pool-machines"},
 	}
 	// controlPlaneResources are in HyperShift's control-plane namespaces.
 	controlPlaneResources = []Resource{
@@ -117,6 +121,13 @@ var (
 	// configMapResource is read with --payloads, for trust bundles.
 	configMapResource = Resource{Version: "v1", Name: "configmaps", Kind: "ConfigMap", Get: true, Evidence: "payloads"}
 )
+
+// supervisorGroup has the infrastructure of vSphere's supervisor mode.
+const supervisorGroup = "vmware." + wellknown.InfrastructureGroup
+
+func bootstrapConfig(kind string) Resource {
+	return Resource{Group: wellknown.BootstrapGroup, Name: strings.ToLower(kind) + "s", Kind: kind, Get: true, List: true, Evidence: "pool-machines"}
+}
 
 // PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return append([]Resource{}, hyperShiftPoolResources...) }
@@ -178,7 +189,7 @@ func linkedResources() []Resource {
 	var out []Resource
 	for _, l := range provider.Links() {
 		if group, kind := l.Target(); group != wellknown.InfrastructureGroup {
-			out = append(out, Resource{Group: group, Name: strings.ToLower(kind) + "s", Kind: kind, Get: !l.Owned, List: l.Owned, Optional: true, Evidence: "pool-machines"})
+			out = append(out, Resource{Group: group, Name: strings.ToLower(kind) + "s", Kind: kind, Get: !l.Owned, List: true, Optional: true, Evidence: "pool-machines"})
 		}
 	}
 	return out
@@ -197,7 +208,7 @@ func TopologyResources() []Resource {
 		{Group: wellknown.ClusterAPIGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "running-worker-version"},
 		{Group: wellknown.ClusterAPIGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "cluster-stability"},
 		{Group: wellknown.ClusterAPIGroup, Name: "machinesets", Kind: "MachineSet", List: true, Optional: true, Evidence: "machine-sets"},
-		anyKindOf(wellknown.InfrastructureGroup), anyKindOf(wellknown.BootstrapGroup), anyKindOf(wellknown.ControlPlaneGroup), anyKindOf("vmware." + wellknown.InfrastructureGroup),
+		anyKindOf(wellknown.InfrastructureGroup), anyKindOf(wellknown.BootstrapGroup), anyKindOf(wellknown.ControlPlaneGroup), anyKindOf(supervisorGroup),
 		{Version: "v1", Name: "nodes", Kind: "Node", List: true, ClusterScoped: true, Evidence: "machine-pool-kubelets"},
 		{
 			Group: wellknown.APIExtensionsGroup, Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
@@ -221,11 +232,11 @@ func anyKindOf(group string) Resource {
 }
 
 func infraResource(name, kind string) Resource {
-	evidence := "control-plane-version"
+	noteID := "control-plane-version"
 	if !kinds.NamedLikeControlPlane(kind) {
-		evidence = "running-worker-version"
+		noteID = "running-worker-version"
 	}
-	return Resource{Group: wellknown.InfrastructureGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: evidence}
+	return Resource{Group: wellknown.InfrastructureGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: noteID}
 }
 
 // NodePoolResources are the kinds that a check of NodePools compares with: no Secrets among them.
@@ -239,7 +250,15 @@ func NodePoolResources() []Resource {
 // CheckResources is everything that `check --base live` reads.
 func CheckResources() []Resource {
 	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources, deliveryResources, inputResources, prunedResources,
-		capacityResources, drainResources, []Resource{agentTemplates})
+		capacityResources, drainResources, []Resource{agentTemplates}, auxiliaryResources)
+}
+
+// auxiliaryResources are read one by one if the input has them. The other auxiliary kinds are in the groups of
+// providers and controllers.
+var auxiliaryResources = []Resource{
+	{Group: wellknown.ClusterAPIGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", Get: true, Evidence: evidence.OptionalRead},
+	{Group: wellknown.ClusterAPIGroup, Name: "machinedrainrules", Kind: "MachineDrainRule", Get: true, Evidence: evidence.OptionalRead},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: evidence.OptionalRead},
 }
 
 // agentTemplates are the only machine templates of NodePools outside the infrastructure group.
@@ -271,6 +290,7 @@ var inputResources = []Resource{
 // capacityResources show whether a rollout has a spare host and address.
 var capacityResources = []Resource{
 	{Group: wellknown.Metal3Group, Name: "baremetalhosts", Kind: "BareMetalHost", List: true, Evidence: capacity.NoteID},
+	{Group: wellknown.InfrastructureGroup, Name: "hetznerbaremetalhosts", Kind: "HetznerBareMetalHost", List: true, Evidence: capacity.NoteID},
 	{Group: wellknown.InfrastructureGroup, Name: "metal3datatemplates", Kind: "Metal3DataTemplate", List: true, Evidence: capacity.NoteID},
 	{Group: wellknown.Metal3IPAMGroup, Name: "ippools", Kind: "IPPool", List: true, Evidence: capacity.NoteID},
 	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, List: true, Evidence: capacity.NoteID},

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -30,6 +31,15 @@ func Roles() (map[string][]byte, error) {
 		out[r.name+".yaml"] = text
 	}
 	return out, nil
+}
+
+// refusalOf describes a refused request for a resource that discovery has found.
+func refusalOf(r Resource, verb string) access.Refusal {
+	isShipped := slices.ContainsFunc(slices.Concat(ExplainResources(), CheckResources()), func(granted Resource) bool {
+		hasVerb := verb == access.Get && granted.Get || verb == access.List && granted.List
+		return hasVerb && granted.Group == r.Group && (granted.Name == "*" || granted.Name == r.Name)
+	})
+	return access.Refusal{Verb: verb, Group: r.Group, Resource: r.Name, IsShipped: isShipped}
 }
 
 // holdsCredentials reports whether a kind is secret. A TalosConfig has the cluster's client certificate
@@ -68,10 +78,10 @@ func roleYAML(name, head string, resources []Resource, watches bool) ([]byte, er
 func permit(rules []rbac.PolicyRule, r Resource, watch bool) []rbac.PolicyRule {
 	var verbs, names []string
 	if r.Get {
-		verbs = append(verbs, "get")
+		verbs = append(verbs, access.Get)
 	}
 	if r.List {
-		verbs = append(verbs, "list")
+		verbs = append(verbs, access.List)
 	}
 	if watch {
 		verbs = append(verbs, "watch")
