@@ -85,11 +85,11 @@ func furtherGroups(objects []*object, verbs ...string) []rbacv1.PolicyRule {
 }
 
 // needsFurtherGroup reports whether an object belongs to a product such as Rancher, may embed Secrets as a
-// ManifestWork does, or belongs to a provider with its own API group. Those of the cases are below example.com.
+// ManifestWork does, or belongs to a provider with its own API group. In the cases, such a group is below example.com or example.org.
 func needsFurtherGroup(o *object) bool {
 	kind := model.GroupKind(kindOf(o))
 	isOfProduct := kinds.RoleOf(kind) == kinds.Product || strings.HasSuffix(kind.Group, ".cattle.io")
-	return isOfProduct || manifest.IsWrapper(kind) || kind.Kind == "ResourceSet" || strings.HasSuffix(kind.Group, "example.com")
+	return isOfProduct || manifest.IsWrapper(kind) || kind.Kind == "ResourceSet" || strings.Contains(kind.Group, "example.")
 }
 
 // listsOfCheckOnly let `check` run under a preflight's role. The preflight itself gets these objects by name.
