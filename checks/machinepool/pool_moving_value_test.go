@@ -36,6 +36,12 @@ func TestMovingValues(t *testing.T) {
 			},
 			{name: "fallback after an ID", old: trigger, new: triggeredBy("coalesce(data.aws_ami.own.id, data.aws_ami.node.id)"), also: []string{variables, ownImage}},
 			{name: "fallback after a text", old: trigger, new: triggeredBy(`coalesce("node-${local.release}", data.aws_ami.node.id)`)},
+			{name: "fallback of try after an ID", old: trigger, new: triggeredBy("try(data.aws_ami.own.id, data.aws_ami.node.id)"), also: []string{variables, ownImage}},
+			{
+				name: "fallback of try after a text that can fail", old: trigger, want: moving,
+				new:  triggeredBy(`try("resolve:ssm:${var.image.parameter}", data.aws_ami.node.id)`),
+				also: []string{variables, variables + "variable \"image\" { default = null }\n"},
+			},
 			{
 				name: "fallback by a condition on an ID", old: trigger, also: []string{variables, ownImage},
 				new: triggeredBy("data.aws_ami.own.id != null ? data.aws_ami.own.id : data.aws_ami.node.id"),

@@ -76,7 +76,7 @@ func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *
 	case returnsArgument:
 		return args[0]
 	case choosesArgument:
-		return union(i.reachableArguments(e, x, args)...)
+		return union(i.reachableArguments(e, name, x, args)...)
 	case rearrangesList:
 		return args[0].asUnorderedList().withTaint(asIndirectDependency(totalTaintOf(args[1:])))
 	case joinsLists:
@@ -101,7 +101,7 @@ func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *
 
 // reachableArguments returns the arguments that try or coalesce may return: none after one that
 // certainly has a value.
-func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
+func (i *moduleInstance) reachableArguments(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
 	// A taint also records how the bootstrap data (the payload) is encoded. In try(base64decode(data), data),
 	// the fallback applies only to data that cannot be decoded, so only the first argument's encoding counts.
 	for n := range args {
@@ -113,7 +113,10 @@ func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExp
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {
-		if isKnownAndNotEmpty(e.evaluate(i.fixedInputsScope, a)) || i.isNeverEmpty(a) {
+		// A template is never empty, but it can fail, and try then uses the fallback.
+		_, isTemplate := stripParentheses(a).(*hclsyntax.TemplateExpr)
+		mayFail := name == "try" && isTemplate
+		if isKnownAndNotEmpty(e.evaluate(i.fixedInputsScope, a)) || !mayFail && i.isNeverEmpty(a) {
 			return args[:n+1]
 		}
 	}
