@@ -90,14 +90,39 @@ func (c *shapeChecker) checkRequiredKey(a shape.Alternative, key string, known [
 	}
 	message, advice := name+" lacks the required key "+key, "add the key "+key
 	if o, ok := a.Expr.(*hclsyntax.ObjectConsExpr); ok {
-		if shape.Item(o, key) != nil {
-			return // The key is written, and only its value cannot be found, such as the default of an optional attribute.
+		if value := shape.Item(o, key); value != nil {
+			c.checkReference(a.At(value), name, key)
+			return
 		}
 		if written, _ := similarKey(o, key, known); written != "" {
 			message, advice = message+", and the Cluster API Terraform provider does not read the key "+written, "rename the key "+written+" to "+key
 		}
 	}
 	c.reportWithFix(a, message, advice, "")
+}
+
+// checkReference examines the value of a key for which no alternative was found. It adds a finding if the
+// value is a reference such as member.id, and member is an object without id. Other values may only be
+// unreachable, such as an element of an empty list.
+func (c *shapeChecker) checkReference(value shape.Alternative, name, key string) {
+	reference, ok := value.Expr.(*hclsyntax.ScopeTraversalExpr)
+	if !ok {
+		return
+	}
+	last := len(reference.Traversal) - 1
+	attribute := shape.StepName(reference.Traversal, last)
+	if attribute == "" {
+		return
+	}
+	owner := value.At(&hclsyntax.ScopeTraversalExpr{Traversal: reference.Traversal[:last], SrcRange: reference.SrcRange})
+	lacksAttribute := func(a shape.Alternative) bool {
+		o, isObject := a.Expr.(*hclsyntax.ObjectConsExpr)
+		return isObject && shape.Item(o, attribute) == nil
+	}
+	if slices.ContainsFunc(shape.Alternatives(owner.Node), lacksAttribute) {
+		c.reportWithFix(value, name+" takes "+key+" from the attribute "+attribute+" of an object that has no such attribute",
+			"read an attribute that the object has, or add "+attribute+" to the object", "")
+	}
 }
 
 func (c *shapeChecker) checkState(a shape.Alternative, name string) {

@@ -1,6 +1,8 @@
 package shape
 
 import (
+	"slices"
+
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
@@ -157,10 +159,14 @@ func (w *walker) expandVariable(a Alternative, name string, t hcl.Traversal) []A
 		return []Alternative{a}
 	}
 	a.Followed = true
+	v := f.Module.Variable(name)
+	if v != nil && v.Type != nil {
+		a.types = append(slices.Clip(a.types), v.Type.Expr)
+	}
 	if arg := f.call.Arguments[name]; arg != nil {
 		return w.applyTraversal(w.expand(a.inFrame(f.caller, arg.Expr)), t[2:])
 	}
-	if v := f.Module.Variable(name); v != nil && v.Default != nil {
+	if v != nil && v.Default != nil {
 		return w.applyTraversal(w.expand(a.At(v.Default.Expr)), t[2:])
 	}
 	return a.asUnknown()

@@ -61,6 +61,8 @@ type Alternative struct {
 	// Followed is true if the expression was reached through a local value, an output or an argument of
 	// a module call.
 	Followed bool
+	// types are those of the called modules' variables through which the value passes.
+	types []hclsyntax.Expression
 }
 
 // At returns a copy of a with another expression in the same frame.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/ext/typeexpr"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
@@ -89,7 +90,32 @@ func (w *walker) objectAttribute(a Alternative, e *hclsyntax.ObjectConsExpr, s h
 			candidates = append(candidates, a.asUnknown()...)
 		}
 	}
+	if len(candidates) == 0 && a.mayGetDefault(name) {
+		return a.asUnknown()
+	}
 	return candidates
+}
+
+// mayGetDefault reports whether a variable's type can add an attribute that is not written, as
+// object({ id = optional(string, "x") }) adds id.
+func (a Alternative) mayGetDefault(attribute string) bool {
+	return slices.ContainsFunc(a.types, func(typ hclsyntax.Expression) bool {
+		_, defaults, _ := typeexpr.TypeConstraintWithDefaults(typ) // An invalid type has no defaults.
+		return hasDefault(defaults, attribute)
+	})
+}
+
+func hasDefault(defaults *typeexpr.Defaults, attribute string) bool {
+	if defaults == nil {
+		return false
+	}
+	for _, child := range defaults.Children {
+		if hasDefault(child, attribute) {
+			return true
+		}
+	}
+	_, found := defaults.DefaultValues[attribute]
+	return found
 }
 
 func (w *walker) stepIntoCall(a Alternative, e *hclsyntax.FunctionCallExpr, s hcl.Traverser) []Alternative {
