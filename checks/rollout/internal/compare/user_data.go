@@ -116,7 +116,7 @@ func (e userDataEdit) cause() Cause {
 	}
 	return Cause{
 		Path: at.Path(), From: maskedValue, To: maskedValue, Position: e.source.At(at),
-		Via: []string{e.source.Kind + " " + e.source.Namespace + "/" + e.source.Name},
+		Via: []string{e.source.Kind + " " + e.source.Namespace + "/" + e.source.Name}, UserData: e.source.Reference(),
 	}
 }
 

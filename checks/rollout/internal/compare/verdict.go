@@ -158,6 +158,8 @@ type Cause struct {
 	Via []string `json:"via,omitempty"`
 	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`
+	// UserData is the Secret that Path is in, or the object that makes it, if the cause is an edit of user data.
+	UserData model.Reference `json:"-"`
 	// patchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.
 	patchEdits
 }

@@ -83,7 +83,7 @@ func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) b
 		o := getObject(m.Change.New, userData)
 		return o == nil || o.Origin.Unit != unit
 	}
-	if slices.ContainsFunc(EditedUserData(r), isOfOtherUnit) {
+	if slices.ContainsFunc(editedUserData(r), isOfOtherUnit) {
 		return true
 	}
 	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {

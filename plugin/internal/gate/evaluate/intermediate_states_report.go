@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -78,7 +77,6 @@ func (intermediate intermediateVerdict) amend(head verdict.Pool) {
 		causes[0].Via = []string{intermediate.reason().String()} // how the edit reaches the machines
 	}
 	head.Because = causes
-	head.Inputs = lists.Distinct(slices.Concat(head.Inputs, approval.EditedUserData(*intermediate.pool.Rollout)))
 	head.Machines = intermediate.pool.Machines
 	head.Most = intermediate.pool.Most                   // the autoscaler's maximum
 	head.Why, head.WhyKey, head.UnderWay = "", "", false // The head's explanation no longer applies.
