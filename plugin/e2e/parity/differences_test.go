@@ -117,8 +117,10 @@ func intendedDifference(tr trial, fromFile, live answer) string {
 		return "the state of a cluster refutes a refusal that was accepted without it"
 	case isBlocked && outsideInput(isSecret):
 		return "the gate reads no Secret, such as one that shows a NodePool's deployed configuration"
-	case slices.Contains(live.notes, "secret-value"), !slices.ContainsFunc(tr.input, func(o *object) bool { return !isSecret(o) }):
-		return "the gate cannot compare a Secret, and says so unless the input has nothing else"
+	case slices.Contains(live.notes, "secret-value"):
+		return "the gate cannot compare a Secret, and says so"
+	case !slices.ContainsFunc(tr.input, func(o *object) bool { return !isSecret(o) }):
+		return "an input of only Secrets does not make the gate list any pool"
 	case isBlocked && outsideInput(func(o *object) bool { return kindOf(o).Group == "operator.cluster.x-k8s.io" }):
 		return "the gate finds a controller's release in its Deployment, which the case lacks"
 	case len(tr.input) == 1 && strings.HasSuffix(kindOf(tr.input[0]).Group, "example.com"):
@@ -127,7 +129,9 @@ func intendedDifference(tr trial, fromFile, live answer) string {
 	return ""
 }
 
-func isSecret(o *object) bool { return o.GetKind() == "Secret" }
+func isSecret(o *object) bool {
+	return o.GetKind() == "Secret" || kinds.MakesSecret(model.GroupKind(kindOf(o)))
+}
 
 func lacksControlPlane(o *object) bool {
 	return o.GetKind() == "Cluster" && text(o, "spec", "topology", "version") != "" && text(o, "spec", "controlPlaneRef", "name") == ""
