@@ -38,7 +38,7 @@ func Advice(refusals ...Refusal) string {
 	if len(flags) == 0 {
 		return advice
 	}
-	return advice + "; for a preflight Job, repeat preflight init with " + strings.Join(lists.SortedUnique(flags), " ")
+	return advice + "; for a preflight Job, repeat preflight init with --overwrite " + strings.Join(lists.SortedUnique(flags), " ") + ", and apply its install.yaml"
 }
 
 // permissions names the resources for each verb, as errors of the API do.

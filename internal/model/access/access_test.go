@@ -33,7 +33,7 @@ func TestAdvice(t *testing.T) {
 			"no shipped role permits them all",
 			[]Refusal{nodes, racks},
 			`grant the verb get on racks.example.com and the verb list on nodes with the rules {apiGroups: [""], resources: [nodes], verbs: [list]}, ` +
-				`{apiGroups: ["example.com"], resources: [racks], verbs: [get]}; for a preflight Job, repeat preflight init with --api-group example.com`,
+				`{apiGroups: ["example.com"], resources: [racks], verbs: [get]}; for a preflight Job, repeat preflight init with --overwrite --api-group example.com, and apply its install.yaml`,
 		},
 		{
 			"the flag does not grant list",

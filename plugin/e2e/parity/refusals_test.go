@@ -1,6 +1,7 @@
 package parity
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -92,6 +93,35 @@ func TestNoAuxiliaryKindBlocks(t *testing.T) {
 	assert.NotEmpty(t, refused)
 }
 
+func TestUneditedPartsDoNotBlock(t *testing.T) {
+	for name, test := range map[string]struct {
+		field, group, kind string
+		isRequested        bool
+	}{
+		"a control plane that HyperShift generates": {"controlPlaneRef", "hypershift.openshift.io", "HostedControlPlane", false},
+		"infrastructure in a group without a rule":  {"infrastructureRef", "acme.infrastructure.cluster.x-k8s.io", "AcmeCluster", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			objects, err := parseObjects(fmt.Appendf(nil, `---
+{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: shop, namespace: shop}, spec: {%s: {apiGroup: %s, kind: %s, name: shop}}}
+---
+{apiVersion: %[2]s/v1beta1, kind: %[3]s, metadata: {name: shop, namespace: shop}}
+`, test.field, test.group, test.kind))
+			require.NoError(t, err)
+			tr := firstTrial(t, "live-health-check-control", readChange)
+			isCluster := func(o *object) bool { return o.GetKind() == "Cluster" }
+			tr.held = append(slices.DeleteFunc(tr.held, isCluster), objects...)
+			input, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": slices.DeleteFunc(tr.input, isCluster)})
+			require.NoError(t, err)
+
+			args := gate([]string{"-f", writeFile(t, "pool.json", input)}, "live")
+			result, refused := fakeServer(t, tr.held, servedKinds(tr.held)).run(t, role(t, shippedRoles, "rbac/check.yaml"), args...)
+			assert.Equal(t, program.ExitOK, result.Code, result.Stdout)
+			assert.Equal(t, test.isRequested, len(refused) > 0, urlsOf(refused))
+		})
+	}
+}
+
 var printedRule = regexp.MustCompile(`\{apiGroups: [^}]+\}`)
 
 func TestTheAdvisedRulesEndARefusal(t *testing.T) {
@@ -105,7 +135,7 @@ func TestTheAdvisedRulesEndARefusal(t *testing.T) {
 	require.Equal(t, program.ExitFindings, blocked.Code, blocked.Stdout)
 	report := strings.Join(strings.Fields(blocked.Stdout), " ")
 	assert.Contains(t, report, "grant the verb get on amazonec2configs.rke-machine-config.cattle.io, clusters.anywhere.eks.amazonaws.com")
-	assert.Contains(t, report, "--api-group anywhere.eks.amazonaws.com --api-group rke-machine-config.cattle.io")
+	assert.Contains(t, report, "--overwrite --api-group anywhere.eks.amazonaws.com --api-group rke-machine-config.cattle.io")
 	assert.NotContains(t, report, "gitops/rbac", "the user has that role")
 
 	for _, text := range printedRule.FindAllString(report, -1) {

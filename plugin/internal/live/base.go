@@ -133,7 +133,7 @@ func unreadWrapperNote(gk model.GroupKind) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID:      evidence.EmbeddedPools,
 		Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
-		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with " + shell.Command("--api-group %s", gk.Group),
+		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with " + shell.Command("--overwrite --api-group %s", gk.Group),
 	}
 }
 
@@ -159,29 +159,6 @@ func absentAPINote(kind source.Resource) model.NotEvaluated {
 		Because: "the cluster does not serve " + project + ", so all " + project + " objects count as new",
 		How:     "unless this is the first sync of a new management cluster, choose the management cluster with --context",
 	}
-}
-
-// readByName reads the named objects into r.
-func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
-	referenced := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
-	// The id of its "not evaluated" note decides what a forbidden read means for the gate.
-	noteID := func(ref model.Reference) string {
-		switch isPart := referenced.RoleOf(ref) != kinds.Unrelated; {
-		case isPart && !kinds.IsMachineAPIGroup(ref.Group): // Our roles cannot cover a provider's own API group.
-			return "provider-group"
-		case !isPart && kinds.IsOptionalInBase(ref.GroupKind):
-			return evidence.OptionalRead
-		}
-		return source.TemplateEvidence
-	}
-	for _, refs := range lists.GroupBy(named, noteID) {
-		more, err := c.FollowAll(ctx, refs, noteID(refs[0]))
-		if err != nil {
-			return err
-		}
-		r.Add(more)
-	}
-	return nil
 }
 
 // comparedByName lists the objects that can affect machines and that the listings do not cover. Without

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -138,7 +139,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 		}
 	}
 	for i := range forbidden {
-		forbidden[i].Evidence = "live-read" // This is the id of the report's note.
+		forbidden[i].Evidence = evidence.LiveRead
 		forbidden[i].Message += ", so a deletion may go unnoticed"
 	}
 	return pruneInventory{gitOpsObjects: listed.Every(inventory.Kinds...), pruned: pruned, forbiddenReads: forbidden}, nil

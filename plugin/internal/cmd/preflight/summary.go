@@ -59,7 +59,11 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 		reasons = append(reasons, "not evaluated: "+n.Because)
 	}
 	s.Reasons = lists.Map(reasons, clean)
-	s.MayNeedFlags = slices.ContainsFunc(outcome.Findings, mayAdviseFlag)
+	s.MayNeedFlags = slices.ContainsFunc(outcome.Findings, func(f *model.Finding) bool {
+		// A refused read needs another role, and its advice says how to generate that.
+		isRefusedRead := func(n model.NotEvaluated) bool { return n.ID == evidence.LiveRead && n.Because == f.RepeatedNote }
+		return mayAdviseFlag(f) && !slices.ContainsFunc(doc.NotEvaluated(), isRefusedRead)
+	})
 	s.ApproveCommands = lists.Map(doc.Approve, o.Variables.Mask)
 	s.AcceptCommands = lists.Map(lists.Distinct(lists.FilterMap(outcome.Findings, acceptCommand)), o.Variables.Mask)
 	return s

@@ -36,7 +36,7 @@ func blockingReadFailures(desired, live *model.Snapshot, machineKinds []kinds.Li
 		}
 		if p.Kind.Kind != "" && verdictNeeds(p, desired, live) {
 			out = append(out, model.Problem{
-				Kind: p.Kind, Evidence: "live-read", How: p.How,
+				Kind: p.Kind, Evidence: evidence.LiveRead, How: p.How,
 				Message: "the change was not compared with the live " + p.Kind.Kind + " objects, which could not be read",
 			})
 		}

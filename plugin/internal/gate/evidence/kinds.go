@@ -49,8 +49,12 @@ const (
 	PreflightSettings = "preflight-settings"
 )
 
-// OptionalRead is the id of the note about a refused read without which the input can still be judged.
-const OptionalRead = "optional-read"
+// These ids are for a read that RBAC refused: one that a verdict depends on, and one without which the input can
+// still be judged.
+const (
+	LiveRead     = "live-read"
+	OptionalRead = "optional-read"
+)
 
 // PreflightBypass is the id of the note that Flux does not wait for a preflight.
 const PreflightBypass = "preflight-bypass"
@@ -332,7 +336,7 @@ var kinds = []Kind{
 		Fix:   "Pass --workload a complete dump, or a kubeconfig context that has the role in gitops/rbac/workload.yaml.",
 	},
 	{
-		ID:    "live-read",
+		ID:    LiveRead,
 		Title: "The API server denied access to objects that the verdict depends on",
 		Fix:   "Add the RBAC rule that the report names to your role.",
 	},

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
@@ -39,5 +40,9 @@ func (r refusedReads) joinNotes(notes []model.NotEvaluated) []model.NotEvaluated
 		return notes
 	}
 	reasons := lists.SortedUnique(lists.Map(r, func(p model.Problem) string { return p.Message }))
-	return append(others, model.NotEvaluated{ID: "live-read", Because: strings.Join(reasons, "; "), How: r.remedy()})
+	id := evidence.OptionalRead
+	if slices.ContainsFunc(r, func(p model.Problem) bool { return p.Evidence != evidence.OptionalRead }) {
+		id = evidence.LiveRead
+	}
+	return append(others, model.NotEvaluated{ID: id, Because: strings.Join(reasons, "; "), How: r.remedy()})
 }
