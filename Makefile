@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-compile test-unit test-integration test-race test-argocd test-helm-controller laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -69,6 +69,10 @@ test-race:
 # The PreSync hook against a real Argo CD.
 test-argocd:
 	@hack/gitops/argocd.sh
+
+# The Flux tests of test-integration, against the latest kustomize-controller.
+test-flux-latest:
+	@hack/gitops/flux-latest.sh $(if $(value RUN),-run '$(value RUN)')
 
 # Verdicts about Helm releases against the real helm-controller and kustomize-controller.
 test-helm-controller: build

@@ -69,7 +69,7 @@ require (
 	sigs.k8s.io/cluster-api v1.14.2
 	sigs.k8s.io/cluster-api/api v1.14.2
 	sigs.k8s.io/controller-runtime v0.25.3
-	sigs.k8s.io/kustomize/api v0.21.1 // as in Flux and kubectl: v0.21.2 builds replacements in another way
+	sigs.k8s.io/kustomize/api v0.21.1 // as in Flux: v0.21.2 builds replacements in another way
 	sigs.k8s.io/kustomize/kyaml v0.21.2
 	sigs.k8s.io/yaml v1.6.0
 )

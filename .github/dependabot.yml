@@ -5,7 +5,7 @@ updates:
   directory: /
   schedule: {interval: weekly}
   ignore:
-  # kustomize must stay at the version of Flux and kubectl, so raise it by hand.
+  # kustomize must stay at the version of Flux, so raise it by hand.
   - dependency-name: sigs.k8s.io/kustomize/api
   groups:
     # These modules compile only with matching versions of each other.
@@ -13,7 +13,7 @@ updates:
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
 # The tests compare the plugin with these components. Their libraries follow hack/align.sh.
 - package-ecosystem: gomod
-  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/helm-controller, /hack/kube]
+  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/flux-latest, /hack/helm-controller, /hack/kube]
   schedule: {interval: monthly}
   allow:
   - {dependency-name: github.com/openshift/hypershift/api, dependency-type: all}

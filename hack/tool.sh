@@ -9,6 +9,7 @@
 #   hack/tool.sh actionlint  actionlint
 #   hack/tool.sh helm        helm registry
 #   hack/tool.sh flux        kustomize-controller
+#   hack/tool.sh flux-latest kustomize-controller of the latest Flux, which needs a newer Go
 #   hack/tool.sh argocd      argocd
 #   hack/tool.sh helm-controller
 #
@@ -34,28 +35,19 @@ build() { # build NAME [FLAG...] PACKAGE
   (cd "$tool" && go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
   mv "$dir/$1.tmp" "$dir/$1"
 }
-# Argo CD is built with our Kubernetes libraries, to share their build cache. Those no
-# longer have PodStatusResult, so it is removed from a table in a copy of the source.
-build_argocd() {
-  local module=github.com/argoproj/argo-cd/v3
-  copy=$(mktemp -d)
-  trap 'rm -rf "$copy"' EXIT
-  go -C argocd mod download $module
-  cp -R "$(go -C argocd list -m -f '{{.Dir}}' $module)" "$copy/source"
-  chmod -R u+w "$copy"
-  sed -i '/"core\/v1\/PodStatusResult"/,+2d' "$copy/source/util/argo/normalizers/corev1_known_types.go"
-  cp argocd/go.mod argocd/go.sum "$copy"
-  go mod edit -replace "$module=$copy/source" "$copy/go.mod"
-  build argocd -modfile "$copy/go.mod" $module/cmd
+# These tools need a newer Go, which the go command downloads. They share no build cache
+# with the plugin, so they are compiled without optimisation, which is quicker.
+build_with_newer_go() { # build_with_newer_go NAME PACKAGE
+  GOTOOLCHAIN=auto build "$1" -gcflags='all=-N -l -dwarf=false' "$2"
 }
-# helm-controller needs a newer Go, which the go command downloads. It shares no build
-# cache with the other tools, so it is compiled without optimisation, which is quicker.
-build_helm_controller() {
-  local module=github.com/fluxcd/helm-controller
+# The tests run with the older Go, which cannot download such a module, so the CRDs go beside the program.
+build_flux_controller() { # build_flux_controller NAME
+  [ -x "$dir/$1" ] && return
+  local module=github.com/fluxcd/$1
   export GOTOOLCHAIN=auto
-  go -C "$tool" mod download $module
-  cat "$(go -C "$tool" list -m -f '{{.Dir}}' $module)"/config/crd/bases/*.yaml >"$dir/crds.yaml"
-  build helm-controller -gcflags='all=-N -l -dwarf=false' $module
+  go -C "$tool" mod download "$module"
+  cat "$(go -C "$tool" list -m -f '{{.Dir}}' "$module")"/config/crd/bases/*.yaml >"$dir/crds.yaml"
+  build_with_newer_go "$1" "$module"
 }
 case $tool in
 kube)
@@ -71,8 +63,9 @@ helm)
   build registry ./registry
   ;;
 flux) build kustomize-controller github.com/fluxcd/kustomize-controller ;;
-helm-controller) [ -x "$dir/helm-controller" ] || build_helm_controller ;;
-argocd) [ -x "$dir/argocd" ] || build_argocd ;;
+flux-latest) build_flux_controller kustomize-controller ;;
+helm-controller) build_flux_controller helm-controller ;;
+argocd) build_with_newer_go argocd github.com/argoproj/argo-cd/v3/cmd ;;
 lint) build golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
 kustomize) build kustomize sigs.k8s.io/kustomize/kustomize/v5 ;;
 bench) build kubeconform github.com/yannh/kubeconform/cmd/kubeconform ;;

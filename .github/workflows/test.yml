@@ -1,4 +1,4 @@
-# Runs the steps of `.ci/run full` side by side, the demo and the cases on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
+# Runs the steps of `.ci/run full` side by side, the demo and the cases on macOS and Windows, and the tests with a real Argo CD, the latest kustomize-controller and helm-controller. The workflow docs builds the site.
 # Ubuntu is pinned, because the job integration needs conda and `sudo -E`, which the image 26.04 lacks.
 name: test
 on:
@@ -91,6 +91,22 @@ jobs:
         sudo apt-get install -y -qq --no-install-recommends redis-server iproute2
         sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: make test-argocd
+  flux-latest:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - name: Cache the real components
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        path: ~/.cache/rollout-pin
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+    - name: Allow the namespaces in which the tests run Jobs
+      run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+    - run: make test-flux-latest
   helm-controller:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

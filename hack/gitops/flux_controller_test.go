@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -35,10 +36,10 @@ func startFlux(t *testing.T, requeue string) *flux {
 	return f
 }
 
-// startSources starts everything but the controller.
+// startSources starts everything but the controller. `make test-flux-latest` names the CRDs of its release.
 func startSources(t *testing.T) *flux {
 	p := startPlane(t,
-		inModule(t, "github.com/fluxcd/kustomize-controller@v1.9.6", "config/crd/bases"),
+		cmp.Or(os.Getenv("ROLLOUT_PIN_FLUX_CRDS"), inModule(t, "github.com/fluxcd/kustomize-controller@v1.9.6", "config/crd/bases")),
 		inModule(t, "github.com/fluxcd/source-controller@v1.9.6", "config/crd/bases"),
 		inModule(t, "github.com/fluxcd/helm-controller@v1.6.3", "config/crd/bases"))
 	f := &flux{repo: newRepo(t, p), storage: t.TempDir()}

@@ -111,5 +111,6 @@ func TestWorkflowRunsEveryStepOfCI(t *testing.T) {
 	require.NoError(t, err, output)
 	assert.ElementsMatch(t, finishedSteps(output), steps)
 	assert.Contains(t, string(text), "- run: make test-argocd\n")
+	assert.Contains(t, string(text), "- run: make test-flux-latest\n")
 	assert.Contains(t, string(text), "- run: make test-helm-controller\n")
 }
