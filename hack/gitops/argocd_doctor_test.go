@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,6 +33,16 @@ func TestArgoCDDoctor(t *testing.T) {
 	hooks.followInstructions(t, login, "'"+validating+"-*'")
 	hooks.followInstructions(t, login, "'"+both+"-*'")
 	hooks.shell(t, "kubectl delete -f rollout-pin/validating-all/policies/mutating.yaml")
+
+	// This changes the settings of all Applications, so it ends before the parallel tests begin.
+	t.Run("excluded-job", func(t *testing.T) {
+		s := &doctorTrial{
+			trial:   trial{argoCD: argoCD{newRepo(t, p), both + "-excluded-job"}, env: env, policies: both},
+			hookDir: filepath.Join(hooks.dir, "rollout-pin", both+"-all", "hook"),
+		}
+		s.start(t, s.hookDir, 2, "")
+		s.testExcludedJob(t)
+	})
 
 	for _, c := range []struct {
 		name     string
@@ -103,6 +114,35 @@ func (s *doctorTrial) setSyncOption(t *testing.T, option string) {
 func (s *doctorTrial) scalePool(t *testing.T) {
 	s.mergePatch(t, s.poolPath(), scaled)
 	letCacheCatchUp()
+}
+
+// testExcludedJob shows that a label selector in Argo CD's settings takes the Job out of every sync.
+func (s *doctorTrial) testExcludedJob(t *testing.T) {
+	setSelectors := func(value string, excludes bool) {
+		s.mergePatch(t, "/api/v1/namespaces/argocd/configmaps/argocd-cm", `{"data": {"resource.selectors": `+value+`}}`)
+		eventually(t, "Argo CD to use the settings", func() bool {
+			app := s.read(t)
+			if !app.isIdle() {
+				return false
+			}
+			if slices.ContainsFunc(app.Status.Conditions, func(c condition) bool { return c.Type == "ExcludedResourceWarning" }) == excludes {
+				return true
+			}
+			s.refresh(t)
+			return false
+		})
+	}
+
+	setSelectors(`"[{apiGroups: [batch], kinds: [Job], selector: team=platform}]"`, true)
+	s.doctor(t).require(t, "problem", "application", "rollout-pin-"+s.name, "resource.selectors")
+	s.awaitWholeSync(t, func() { s.commitPool(t, unapprovedVersion, 1) })
+	require.True(t, s.hasPool(t, unapprovedVersion, 1))
+
+	setSelectors("null", false)
+	s.commitPool(t, approvedVersion, 1)
+	s.awaitFailure(t)
+	require.True(t, s.hasPool(t, unapprovedVersion, 1))
+	require.Empty(t, s.doctor(t).mentioning("application", "resource.selectors"))
 }
 
 func (s *doctorTrial) testIgnoredSize(t *testing.T) {

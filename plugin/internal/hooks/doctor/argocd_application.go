@@ -39,7 +39,32 @@ func (a *argoChecker) checkApplication(ctx context.Context) (err error) {
 	if a.app.Get("spec", "sourceHydrator").Exists() {
 		a.addProblem("the Application has spec.sourceHydrator, which the preflight does not support, so the Job blocks every sync", "run check in CI, and then remove the preflight's hook from this Application")
 	}
+	if excluded := a.excludedJobs(); len(excluded) > 0 {
+		a.addProblem("Argo CD's settings exclude Jobs of the preflight, so syncs skip them: "+strings.Join(excluded, ", "),
+			"change resource.selectors, resource.exclusions or resource.inclusions in argocd-cm, so that Argo CD manages these Jobs")
+		return a.checkPermissions(ctx) // checkLastSync would advise adding the hook, which the Application has.
+	}
 	return cmp.Or(a.checkLastSync(), a.checkPermissions(ctx))
+}
+
+// excludedJobs returns the names of the hook's Jobs that Argo CD leaves out of every sync. The syncs still
+// succeed, and the only sign is a condition of the Application, which has no field for the object:
+//
+//	type: ExcludedResourceWarning
+//	message: Resource batch/Job rollout-pin-fleet does not match the resource selector "team=platform" ...
+func (a *argoChecker) excludedJobs() []string {
+	var names []string
+	for _, condition := range a.app.Get("status", "conditions").Items() {
+		rest, isJob := strings.CutPrefix(condition.Get("message").Text(), "Resource batch/Job ")
+		if condition.Get("type").Text() != "ExcludedResourceWarning" || !isJob {
+			continue
+		}
+		if name, _, _ := strings.Cut(rest, " "); name == a.preflight.Job.Name || install.IsBarrier(name) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // checkLastSync checks that the Application has the hook, which only the record of a sync shows.

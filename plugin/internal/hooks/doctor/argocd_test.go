@@ -30,3 +30,23 @@ status:
 		require.Len(t, a.section.Results, problems, created)
 	}
 }
+
+func TestExcludedJobs(t *testing.T) {
+	var node yaml.Node
+	require.NoError(t, yaml.Unmarshal([]byte(`
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: fleet, namespace: argocd}
+status:
+  conditions:
+  - {type: ExcludedResourceWarning, message: Resource batch/Job rollout-pin-fleet is excluded in the settings}
+  - type: ExcludedResourceWarning
+    message: Resource batch/Job barrier-rollout-pin-fleet does not match the resource selector "team=platform" in the settings and is excluded
+  - {type: ExcludedResourceWarning, message: Resource batch/Job rollout-pin-fleet-backup is excluded in the settings}
+  - {type: ExcludedResourceWarning, message: Resource /Endpoints rollout-pin-fleet is excluded in the settings}
+  - {type: RepeatedResourceWarning, message: Resource batch/Job rollout-pin-fleet appeared 2 times}`), &node))
+	a := argoChecker{checker: &checker{}, app: model.NewObject(node.Content[0], model.Origin{})}
+	a.preflight.Job.Name = "rollout-pin-fleet"
+
+	require.Equal(t, []string{"barrier-rollout-pin-fleet", "rollout-pin-fleet"}, a.excludedJobs())
+}
