@@ -1,5 +1,6 @@
 // Package appset expands an Argo CD ApplicationSet into the Applications that its
-// controller would create. It follows Argo CD 3.5 and opens no connection.
+// controller would create. It follows Argo CD 3.6, but lacks its template function tpl.
+// It opens no connection.
 //
 // Each generator gives parameter sets, and the template is rendered once for each. Some generators, such as
 // pullRequest, need external data, which is not in the repository. Generate leaves those out.

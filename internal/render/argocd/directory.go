@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -29,15 +28,16 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 	candidates := lists.Filter(s.Tree.Files(dir), func(name string) bool {
 		return isCandidate(options, strings.TrimPrefix(name, dir+"/")) && s.Tree.IsFile(name)
 	})
-	selected, badPattern := applyPatterns(r.Definition(), options, dir, candidates)
+	selection, badPattern := applyPatterns(r.Definition(), options, dir, candidates)
 	if badPattern != nil {
 		r.AddGap(render.BrokenGap(badPattern))
-		selected = candidates // The pattern may be meant to select any of them.
+		selection.files = candidates // The pattern may be meant to select any of them.
 	}
 
 	var manifests []*manifest.File
+	var versionDependent []string
 	lastJsonnetFile := ""
-	for _, name := range selected {
+	for _, name := range selection.files {
 		// A symbolic link and its target are both inputs.
 		resolved, _ := s.Tree.Resolve(name) // IsFile has resolved it before
 		r.Read(s, slices.Compact([]string{name, resolved})...)
@@ -52,12 +52,18 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		}
 		manifests = append(manifests, f)
 		r.Content |= f.Content
+		if selection.dependsOnVersion[name] && f.Content.Has(manifest.Machines|manifest.Clusters|manifest.Definitions) {
+			versionDependent = append(versionDependent, name)
+		}
 		r.StepState.NoteSkipped(manifest.SkippedIn(f))
 		if f.Err != nil && !errorMayHideMachines(f) && looksLikeManifest(s, resolved) {
 			r.AddGap(brokenAddOnGap(r.Graph, s, resolved, f))
 		}
 	}
 
+	if len(versionDependent) > 0 {
+		r.AddGap(versionDependentGap(s, versionDependent))
+	}
 	if lastJsonnetFile != "" {
 		planJsonnet(r, s, dir, lastJsonnetFile)
 	}
@@ -71,28 +77,6 @@ func isCandidate(options model.Value, name string) bool {
 		return false
 	}
 	return !strings.Contains(name, "/") || manifest.IsTrue(options.Find("recurse"))
-}
-
-// applyPatterns returns the files of dir that pass the options exclude and include.
-func applyPatterns(app *render.Object, options model.Value, dir string, files []string) ([]string, *manifest.Error) {
-	for _, option := range []string{"exclude", "include"} {
-		pattern := options.Find(option)
-		if pattern.Text() == "" {
-			continue
-		}
-		var kept []string
-		for _, name := range files {
-			matches, err := argoglob.Match(pattern.Text(), strings.TrimPrefix(name, dir+"/"))
-			if err != nil {
-				return nil, manifest.Errorf(app.At(pattern), "directory.%s: %v", option, err)
-			}
-			if keepsMatches := option == "include"; matches == keepsMatches {
-				kept = append(kept, name)
-			}
-		}
-		files = kept
-	}
-	return files, nil
 }
 
 func outputOfManifests(files []*manifest.File) *render.Output {

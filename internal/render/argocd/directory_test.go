@@ -14,6 +14,7 @@ import (
 )
 
 func TestWhichFilesADirectoryHas(t *testing.T) {
+	const disagreement = "Argo CD 3.6 and earlier releases disagree on whether directory.include and directory.exclude select pools/a.yml"
 	files := file("pools/a.yml", pool("a")) + file("pools/c.txt", pool("c")) +
 		file("pools/b.json", `{"apiVersion": "cluster.x-k8s.io/v1", "kind": "MachineDeployment", "metadata": {"name": "b"}}`) +
 		file("pools/d.yaml", "# +argocd:skip-file-rendering\n", pool("d"))
@@ -24,6 +25,8 @@ func TestWhichFilesADirectoryHas(t *testing.T) {
 		"YAML and JSON, unless they ask to be skipped": {"", []string{"a", "b"}},
 		"any, without the filter":                      {"disableExtensionFilter: true", []string{"a", "b", "c"}},
 		"those that one of several patterns includes":  {"include: '{a.yml,c.txt}'", []string{"a"}},
+		"those that only Argo CD 3.6 includes":         {"include: '{*/*.yml,*.yml}'", []string{"a", disagreement}},
+		"those that only earlier releases include":     {"include: '{*.yml'", []string{"a", disagreement}},
 		"none for an invalid pattern":                  {"include: '['", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
