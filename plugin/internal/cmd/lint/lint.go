@@ -105,7 +105,8 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 		"This also applies to errors that were warnings in an earlier release.")
 	fs.BoolVar(&o.showUnknown, "show-unknown", false, "list the rules that could not be evaluated")
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of CAPTF's linter tfcapi-lint; works for one module only")
-	fs.BoolVar(&o.fix, "fix", false, "edit the module's files to fix the findings that have an automatic fix; a missing output may get only a placeholder")
+	fs.BoolVar(&o.fix, "fix", false, "edit the module's files to fix the findings that have an automatic fix\n"+
+		"A missing output may get only a placeholder.")
 	fs.BoolVar(&o.diff, "diff", false, "with --fix, print the fixes as a diff instead of editing the files")
 	cli.SetCompletions(fs, "role", o.role)
 	cli.SetCompletions(fs, "contract", o.contract)
