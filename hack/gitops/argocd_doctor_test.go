@@ -27,6 +27,7 @@ const (
 func TestArgoCDDoctor(t *testing.T) {
 	p, login := startArgoCD(t, "--app-resync=86400")
 	env, _, _ := strings.Cut(login, "\n")
+	p.declareSizes(t)
 	p.run(t, "", p.kubectl, "apply", "-f", "testdata/class.yaml")
 
 	hooks := newRepo(t, p)
@@ -66,6 +67,23 @@ func TestArgoCDDoctor(t *testing.T) {
 			s.start(t, s.hookDir, 2, c.patch)
 			c.run(s, t)
 		})
+	}
+}
+
+// declareSizes adds the paths to a pool's size to the CRDs, as Cluster API's own CRDs have them. Since
+// 3.6, Argo CD fails a sync with respectOption if no schema describes the path to an ignored field.
+func (p *plane) declareSizes(t *testing.T) {
+	const anything = "{type: object, x-kubernetes-preserve-unknown-fields: true}"
+	object := func(properties string) string { return "{type: object, properties: {" + properties + "}}" }
+
+	workers := object("machineDeployments: {type: array, items: " + anything + "}")
+	topology := object("version: {type: string}, classRef: " + anything + ", controlPlane: " + anything + ", workers: " + workers)
+	for resource, spec := range map[string]string{
+		"clusters":           object("topology: " + topology),
+		"machinedeployments": object("clusterName: {type: string}, replicas: {type: integer}, selector: " + anything + ", template: " + anything),
+	} {
+		patch := "- op: replace\n  path: /spec/versions/0/schema/openAPIV3Schema\n  value: " + object("spec: "+spec+", status: "+anything)
+		p.run(t, "", p.kubectl, "patch", "crd", resource+".cluster.x-k8s.io", "--type=json", "--patch", patch)
 	}
 }
 
