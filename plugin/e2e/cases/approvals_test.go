@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync/atomic"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -42,6 +44,7 @@ func invalidatesApprovals(ctx context.Context, ran request, a answer) error {
 	for _, pool := range pools {
 		invalidatedApprovals.Add(1)
 		pool.Group = groupOfPlainPool(pool, slices.Concat(desired.All(), base.All()))
+		pool = withUserData(pool, desired)
 
 		approvalOfBase := before.PoolSubject(pool).Entry()
 		if after.PoolSubject(pool).Mismatch(approvalOfBase, true) == "" {
@@ -73,7 +76,9 @@ func rollingPools(ran request, a answer) []rollout.Rollout {
 		// If the base already asks for the rollout, its approval rightly matches. Such a rollout has no
 		// cause in the change, except for the versions of a ClusterClass that let it start.
 		isRequestedByBase := len(pool.Because) == 0 || len(pool.Because) == 1 && pool.Because[0].Path == "spec.kubernetesVersions"
-		if pool.How == rollout.Deleted || isRequestedByBase {
+		// An approval records the upgrade of a controller apart from the digest of the pool's manifests.
+		isOnlyUpgrade := !slices.ContainsFunc(pool.Because, func(c rollout.Cause) bool { return !strings.HasPrefix(c.Path, "controller ") })
+		if pool.How == rollout.Deleted || isRequestedByBase || isOnlyUpgrade {
 			continue
 		}
 		if pool.Replaces() && gate.NeedsApproval(pool) {
@@ -81,6 +86,19 @@ func rollingPools(ran request, a answer) []rollout.Rollout {
 		}
 	}
 	return pools
+}
+
+// withUserData restores the references to edited Secrets, which the JSON has only as text.
+func withUserData(pool rollout.Rollout, desired *model.Snapshot) rollout.Rollout {
+	for _, o := range desired.Every(kinds.SecretAndConfigMapKinds...) {
+		for i, cause := range pool.Because {
+			if slices.Contains(cause.Via, o.Kind+" "+o.Namespace+"/"+o.Name) {
+				pool.Because[i].UserData = o.Reference()
+				pool.Inputs = append(pool.Inputs, o.Reference())
+			}
+		}
+	}
+	return pool
 }
 
 // groupOfPlainPool restores what the JSON leaves out. A pool of a topology has no group.
