@@ -100,20 +100,20 @@ func readsAsCommands(docs Render) bool {
 }
 
 // hasEntry reports whether any document of the output has a matching entry.
-func (o Output) hasEntry(matches func(Entry) bool) bool {
-	return slices.ContainsFunc(o.Documents, func(doc Content) bool { return slices.ContainsFunc(doc.Entries, matches) })
+func (out Output) hasEntry(matches func(Entry) bool) bool {
+	return slices.ContainsFunc(out.Documents, func(doc Content) bool { return slices.ContainsFunc(doc.Entries, matches) })
 }
 
-func (o Output) hasScript() bool { return o.hasEntry(func(e Entry) bool { return e.script != nil }) }
+func (out Output) hasScript() bool { return out.hasEntry(func(e Entry) bool { return e.script != nil }) }
 
 // withoutScripts returns the output as releases up to v0.18.0 hashed it.
-func (o Output) withoutScripts() Output {
-	if !o.hasScript() {
-		return o
+func (out Output) withoutScripts() Output {
+	if !out.hasScript() {
+		return out
 	}
-	o.omitsScripts = true
-	o.Documents = lists.Map(o.Documents, Content.withoutScripts)
-	return o
+	out.omitsScripts = true
+	out.Documents = lists.Map(out.Documents, Content.withoutScripts)
+	return out
 }
 
 func (c Content) withoutScripts() Content {

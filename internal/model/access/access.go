@@ -38,7 +38,8 @@ func Advice(refusals ...Refusal) string {
 	if len(flags) == 0 {
 		return advice
 	}
-	return advice + "; for a preflight Job, repeat preflight init with --overwrite " + strings.Join(lists.SortedUnique(flags), " ") + ", and apply its install.yaml"
+	arguments := strings.Join(append([]string{"--overwrite"}, lists.SortedUnique(flags)...), " ")
+	return advice + "; for a preflight Job, repeat preflight init with " + arguments + ", and apply its install.yaml"
 }
 
 // permissions names the resources for each verb, as errors of the API do.

@@ -56,7 +56,7 @@ func compareCheck(t *testing.T, server apiServer, tr trial) {
 	c := load(t, server, tr)
 	saved := c.save(t, servedKinds(slices.Concat(tr.held, tr.input)))
 	compare := func(t *testing.T, tr trial, roles []string) {
-		flags := append(tr.flags, "-o", "json")
+		flags := slices.Concat(tr.flags, []string{"-o", "json"})
 		fromFile := program.Run(t, gate(flags, saved)...)
 		if fromFile.Code == program.ExitFailed {
 			t.Skip("the case is about bad input: ", fromFile.Stderr)

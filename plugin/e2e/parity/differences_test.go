@@ -119,8 +119,8 @@ func intendedDifference(tr trial, fromFile, live answer) string {
 		return "the gate reads no Secret, such as one that shows a NodePool's deployed configuration"
 	case slices.Contains(live.notes, "secret-value"):
 		return "the gate cannot compare a Secret, and says so"
-	case !slices.ContainsFunc(tr.input, func(o *object) bool { return !isSecret(o) }):
-		return "an input of only Secrets does not make the gate list any pool"
+	case !slices.ContainsFunc(tr.input, func(o *object) bool { return !isSecret(o) && !strings.HasPrefix(o.GetName(), "approval-") }):
+		return "an input of only Secrets and approvals does not make the gate list any pool"
 	case isBlocked && outsideInput(func(o *object) bool { return kindOf(o).Group == "operator.cluster.x-k8s.io" }):
 		return "the gate finds a controller's release in its Deployment, which the case lacks"
 	case len(tr.input) == 1 && strings.HasSuffix(kindOf(tr.input[0]).Group, "example.com"):
