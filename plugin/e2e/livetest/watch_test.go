@@ -92,7 +92,7 @@ func testAtRest(t *testing.T, h *hosted) {
 
 	asked := map[string]int{}
 	for _, r := range g.asked(func(r *http.Request) bool { return isList(r) || isWatch(r) }) {
-		asked[fmt.Sprint(r.URL.Path, " watch=", isWatch(r))]++
+		asked[fmt.Sprint(r.URL.Path, " watch=", isWatch(r), r.URL.Query().Get("fieldSelector"))]++ // Events have two selectors.
 		assert.Equal(t, isList(r), r.URL.Query().Has("timeout"), "the request timeout must not cut a watch: %s", r.URL)
 		if path.Base(r.URL.Path) == "secrets" {
 			assert.Contains(t, r.Header.Get("Accept"), "as=PartialObjectMetadata")
