@@ -104,7 +104,9 @@ func (out Output) hasEntry(matches func(Entry) bool) bool {
 	return slices.ContainsFunc(out.Documents, func(doc Content) bool { return slices.ContainsFunc(doc.Entries, matches) })
 }
 
-func (out Output) hasScript() bool { return out.hasEntry(func(e Entry) bool { return e.script != nil }) }
+func (out Output) hasScript() bool {
+	return out.hasEntry(func(e Entry) bool { return e.script != nil })
+}
 
 // withoutScripts returns the output as releases up to v0.18.0 hashed it.
 func (out Output) withoutScripts() Output {
