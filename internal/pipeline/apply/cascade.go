@@ -74,7 +74,7 @@ func findDeletions(outcomes []*Outcome) deletions {
 			continue
 		}
 		if !definesReferencedKind(o, outcomes) {
-			d.addNamespaceOrCRD(o)
+			d.addNamespaceOrCRD(o, outcomes)
 		}
 		for _, rendered := range o.RenderedInBase {
 			if key := (definitionKey{o.Reference, rendered.Unit}); o.Of == nil || d.definitions[key] == nil {
@@ -116,22 +116,30 @@ func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 	return changed
 }
 
-// addNamespaceOrCRD records a Namespace, CRD or Crossplane definition that a controller may delete.
-func (d deletions) addNamespaceOrCRD(o *Outcome) {
-	if len(o.RenderedInBase) == 0 {
+// addNamespaceOrCRD records a Namespace, CRD or Crossplane definition that a controller or --prune may delete.
+func (d deletions) addNamespaceOrCRD(o *Outcome, outcomes []*Outcome) {
+	isNamespace := manifest.IsDeletableNamespace(o.Reference)
+	if len(o.RenderedInBase) == 0 || !isNamespace && !manifest.DefinesKinds(o.GroupKind) {
 		return
 	}
-	if !hasController(o.RenderedInBase[0].Unit) {
+	if !hasController(o.RenderedInBase[0].Unit) && !d.isPrunedManifest(o, outcomes) {
 		return // kubectl does not prune one that merely left a folder
 	}
 
-	switch {
-	case manifest.IsDeletableNamespace(o.Reference):
+	if isNamespace {
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
-	case manifest.DefinesKinds(o.GroupKind):
-		group := manifest.DefinedGroup(o.Old[0])
-		d.crdsByGroup[group] = append(d.crdsByGroup[group], o)
+		return
 	}
+	group := manifest.DefinedGroup(o.Old[0])
+	d.crdsByGroup[group] = append(d.crdsByGroup[group], o)
+}
+
+// isPrunedManifest reports whether --prune deletes a Namespace or CRD that no controller applied. One that the base
+// has only as a dump may never have had a manifest, so its absence from the input shows nothing.
+func (d deletions) isPrunedManifest(o *Outcome, outcomes []*Outcome) bool {
+	return o.Action == Delete && o.Old[0].Rendered() && !slices.ContainsFunc(outcomes, func(other *Outcome) bool {
+		return other.Reference == o.Reference && d.targets().isSharedInHead(other)
+	})
 }
 
 // deleteWithNamespaceOrCRD deletes an existing object along with its Namespace, or the definition of its

@@ -45,6 +45,9 @@ func TestADeletionTakesOtherObjectsWithIt(t *testing.T) {
 		"not another Namespace":              {drops(pruning, namespace("other")), apply.Unchanged, ""},
 		"not a Namespace of another cluster": {lessNamespace("team", "prune: true", remote+old), apply.Unchanged, ""},
 		"not one without a controller":       {drops(folders, namespace("team")), apply.Unchanged, ""},
+		"one without a controller, with --prune": {
+			edit(folders+old+namespace("team"), folders+old, unowned(apply.Delete)), apply.Delete, "--prune is set",
+		},
 		"not the Namespace default":          {edit(pruning+inDefault+namespace("default"), pruning+inDefault), apply.Unchanged, ""},
 		"not an object that does not exist":  {edit(pruning+namespace("team"), pruning+old), apply.Create, ""},
 		"a pruned object keeps its reason":   {edit(pruning+old+namespace("team"), pruning), apply.Delete, prunes},
