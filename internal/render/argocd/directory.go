@@ -34,8 +34,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		selection.files = candidates // The pattern may be meant to select any of them.
 	}
 
-	var manifests []*manifest.File
-	var versionDependent []string
+	var manifests []selectedFile
 	lastJsonnetFile := ""
 	for _, name := range selection.files {
 		// A symbolic link and its target are both inputs.
@@ -50,19 +49,16 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		if f.SkipRendering { // it has the marker +argocd:skip-file-rendering
 			continue
 		}
-		manifests = append(manifests, f)
+		manifests = append(manifests, selectedFile{f, name, selection.dependsOnVersion[name]})
 		r.Content |= f.Content
-		if selection.dependsOnVersion[name] && f.Content.Has(manifest.Machines|manifest.Clusters|manifest.Definitions) {
-			versionDependent = append(versionDependent, name)
-		}
 		r.StepState.NoteSkipped(manifest.SkippedIn(f))
 		if f.Err != nil && !errorMayHideMachines(f) && looksLikeManifest(s, resolved) {
 			r.AddGap(brokenAddOnGap(r.Graph, s, resolved, f))
 		}
 	}
 
-	if len(versionDependent) > 0 {
-		r.AddGap(versionDependentGap(s, versionDependent))
+	if gap, found := versionDependentGap(s, manifests); found {
+		r.AddGap(gap)
 	}
 	if lastJsonnetFile != "" {
 		planJsonnet(r, s, dir, lastJsonnetFile)
@@ -79,11 +75,11 @@ func isCandidate(options model.Value, name string) bool {
 	return !strings.Contains(name, "/") || manifest.IsTrue(options.Find("recurse"))
 }
 
-func outputOfManifests(files []*manifest.File) *render.Output {
+func outputOfManifests(files []selectedFile) *render.Output {
 	out := new(render.Output)
 	for _, f := range files {
 		out.Add(f.Objects)
-		if errorMayHideMachines(f) {
+		if errorMayHideMachines(f.File) {
 			out.Gaps = append(out.Gaps, render.BrokenGap(f.Err))
 		}
 	}

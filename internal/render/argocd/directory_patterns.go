@@ -1,12 +1,14 @@
 package argocd
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // fileSelection is what the options include and exclude leave of a directory. Argo CD 3.6 reads some
@@ -49,11 +51,76 @@ func applyPatterns(app *render.Object, options model.Value, dir string, files []
 	return selection, nil
 }
 
-// versionDependentGap describes files that only some releases of Argo CD apply. They are rendered, so
-// an edit of one shows. But a file that joins or leaves them may be pruned or applied without showing.
-func versionDependentGap(s *render.Source, files []string) render.Gap {
-	gap := render.ReviewGap("Argo CD 3.6 and earlier releases disagree on whether directory.include and directory.exclude select " + s.Show(files[0]))
-	gap.Position = model.Position{File: s.Show(files[0]), Line: 1}
-	gap.Digests.Inputs = manifest.Hash(files...)
-	return gap
+// selectedFile is a file that some release of Argo CD applies.
+type selectedFile struct {
+	*manifest.File
+	name             string
+	dependsOnVersion bool
+}
+
+// versionDependentGap describes the files that only some releases of Argo CD apply. They are rendered with the
+// others, so most edits show. The gap changes with those that do not. If a release excludes old.yaml:
+//
+//	a pool or its ConfigMap moves into old.yaml         that release prunes it
+//	web.yaml is edited, and old.yaml repeats its pool   that release applies the edit, which the copy hides here
+func versionDependentGap(s *render.Source, files []selectedFile) (gap render.Gap, found bool) {
+	leadsToMachines := func(f selectedFile) bool {
+		return f.Content.Has(manifest.Machines | manifest.Clusters | manifest.Definitions)
+	}
+	doubtful := lists.Filter(files, func(f selectedFile) bool {
+		return f.dependsOnVersion && (leadsToMachines(f) || len(withoutApprovals(f.Objects)) > 0)
+	})
+	if len(doubtful) == 0 || !slices.ContainsFunc(files, leadsToMachines) {
+		return render.Gap{}, false
+	}
+
+	definitions := indexDefinitions(files)
+	var inputs []string
+	for _, f := range doubtful {
+		inputs = append(inputs, f.name)
+		for _, o := range withoutApprovals(f.Objects) {
+			inputs = append(inputs, o.Group(), o.Kind, o.Namespace, o.Name)
+			if repeating := definitions.filesWith(o); len(repeating) > 1 {
+				inputs = append(inputs, lists.Map(repeating, s.Tree.ID)...)
+			}
+		}
+	}
+
+	shown := s.Show(doubtful[0].name)
+	gap = render.ReviewGap("Argo CD 3.6 and earlier releases disagree on whether directory.include and directory.exclude select " + shown)
+	gap.Position = model.Position{File: shown, Line: 1}
+	gap.Digests.Inputs = manifest.Hash(inputs...)
+	return gap, true
+}
+
+// withoutApprovals leaves out approvals, so that writing one does not change the gap that it approves.
+func withoutApprovals(objects []*model.Object) []*model.Object {
+	return lists.Filter(objects, func(o *model.Object) bool {
+		_, isApproval := o.Label(manifest.ApprovalLabel)
+		return !isApproval
+	})
+}
+
+// definitionIndex has the places that define each name. Its keys lack the namespace, which a manifest may omit.
+type definitionIndex map[model.Reference][]definitionPlace
+
+type definitionPlace struct{ file, namespace string }
+
+func indexDefinitions(files []selectedFile) definitionIndex {
+	index := definitionIndex{}
+	for _, f := range files {
+		for _, o := range f.Objects {
+			key := model.Reference{GroupKind: o.GroupKind(), Name: o.Name}
+			index[key] = append(index[key], definitionPlace{f.name, o.Namespace})
+		}
+	}
+	return index
+}
+
+// filesWith lists the files that may define an object.
+func (index definitionIndex) filesWith(o *model.Object) []string {
+	places := index[model.Reference{GroupKind: o.GroupKind(), Name: o.Name}]
+	return lists.Distinct(lists.FilterMap(places, func(p definitionPlace) (string, bool) {
+		return p.file, p.namespace == o.Namespace || p.namespace == "" || o.Namespace == ""
+	}))
 }

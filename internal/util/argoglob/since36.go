@@ -3,6 +3,8 @@ package argoglob
 import (
 	"regexp"
 	"strings"
+
+	"github.com/gobwas/glob"
 )
 
 // MatchSince36 is Match for Argo CD 3.6 and later. The library of earlier releases misreads some valid
@@ -26,7 +28,10 @@ func MatchSince36(pattern, text string) bool {
 			openBraces--
 			expression.WriteString(")")
 		case strings.HasPrefix(token, "["):
-			// Both versions read a character class alike.
+			// Both versions read a character class alike. An invalid one, such as [a-z0-9], spoils the whole pattern.
+			if _, invalid := glob.Compile(token); invalid != nil {
+				return false
+			}
 			expression.WriteString(classOf(token, text))
 		case token == `\`: // Nothing follows the escape character.
 			return false

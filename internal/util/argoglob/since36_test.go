@@ -30,6 +30,7 @@ func TestMatchSince36(t *testing.T) {
 		{"a,b}", "a,b}", true},
 		{"{*.yaml", "web.yaml", false},
 		{"[", "[", false},
+		{"{[a-z0-9]*.yaml,web.yaml}", "web.yaml", false},
 		{`*\`, "a", false},
 	} {
 		t.Run(tc.pattern+" on "+tc.text, func(t *testing.T) {
