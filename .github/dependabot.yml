@@ -11,7 +11,7 @@ updates:
     # These modules compile only with matching versions of each other.
     kubernetes:
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
-# The tests compare the plugin with these components. Their libraries follow hack/align.sh.
+# The tests compare the plugin with these components.
 - package-ecosystem: gomod
   directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/flux-latest, /hack/helm-controller, /hack/kube]
   schedule: {interval: monthly}
