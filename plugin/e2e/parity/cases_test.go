@@ -43,7 +43,7 @@ type trial struct {
 var regressions = []string{
 	"live-health-check-a", "live-old-template-a", "live-unlisted-clusters-a", "live-unlisted-pools-a",
 	"np-older-operator-a", "follow-cannot-join-ignition-storage", "edited-export", "form-generic-control-plane",
-	"loop-in-events-a", "class-unreadable-a", "many-machines-a",
+	"loop-in-events-a", "class-unreadable-a", "many-machines-a", "hetzner-no-room-a",
 }
 
 // sample returns the regressions, and further trials until each kind is held by one.

@@ -2,7 +2,6 @@ package parity
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"testing"
@@ -75,10 +74,8 @@ func compareCheck(t *testing.T, server apiServer, tr trial) {
 
 	// Nothing else in the input then leads the reader to the pools of an edited object.
 	if edits := editedObjects(tr); len(edits) > 0 && len(edits) < len(tr.input) {
-		list, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": edits})
-		require.NoError(t, err)
 		tr.input = edits
-		tr.flags = append(flagsOf(tr.flags, "-n", "--now", "--profile", "--feature-gates", "--set", "--set-from", "--max-minor-skew"), "-f", writeFile(t, "edits.json", list))
+		tr.flags = append(flagsOf(tr.flags, "-n", "--now", "--profile", "--feature-gates", "--set", "--set-from", "--max-minor-skew"), "-f", listFile(t, edits))
 		t.Run("edits", func(t *testing.T) { compare(t, tr, gateRoles[:1]) })
 	}
 }

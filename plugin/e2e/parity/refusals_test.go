@@ -1,8 +1,8 @@
 package parity
 
 import (
-	"encoding/json"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -111,15 +111,96 @@ func TestUneditedPartsDoNotBlock(t *testing.T) {
 			tr := firstTrial(t, "live-health-check-control", readChange)
 			isCluster := func(o *object) bool { return o.GetKind() == "Cluster" }
 			tr.held = append(slices.DeleteFunc(tr.held, isCluster), objects...)
-			input, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": slices.DeleteFunc(tr.input, isCluster)})
-			require.NoError(t, err)
 
-			args := gate([]string{"-f", writeFile(t, "pool.json", input)}, "live")
+			args := gate([]string{"-f", listFile(t, slices.DeleteFunc(tr.input, isCluster))}, "live")
 			result, refused := fakeServer(t, tr.held, servedKinds(tr.held)).run(t, role(t, shippedRoles, "rbac/check.yaml"), args...)
 			assert.Equal(t, program.ExitOK, result.Code, result.Stdout)
 			assert.Equal(t, test.isRequested, len(refused) > 0, urlsOf(refused))
 		})
 	}
+}
+
+func TestASwitchToAnUnreadableTemplateBlocks(t *testing.T) {
+	pool := func(name, template string) string {
+		return fmt.Sprintf(`---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: %s, namespace: shop}
+spec:
+  clusterName: shop
+  replicas: 2
+  template:
+    spec:
+      clusterName: shop
+      version: v1.33.4
+      bootstrap: {dataSecretName: boot}
+      infrastructureRef: {apiGroup: acme.infrastructure.cluster.x-k8s.io, kind: AcmeMachineTemplate, name: %s}
+`, name, template)
+	}
+	held, err := parseObjects([]byte(pool("web", "small") + pool("batch", "large") + `---
+{apiVersion: acme.infrastructure.cluster.x-k8s.io/v1beta1, kind: AcmeMachineTemplate, metadata: {name: small, namespace: shop}}
+---
+{apiVersion: acme.infrastructure.cluster.x-k8s.io/v1beta1, kind: AcmeMachineTemplate, metadata: {name: large, namespace: shop}}
+`))
+	require.NoError(t, err)
+	c := fakeServer(t, held, servedKinds(held))
+
+	for template, want := range map[string][]string{
+		"small": nil,
+		"large": {"MachineDeployment/web rolls: yes", "rollout/not-allowed "},
+	} {
+		t.Run(template, func(t *testing.T) {
+			flags := []string{"-f", writeFile(t, "web.yaml", []byte(pool("web", template))), "-o", "json"}
+			result, refused := c.run(t, role(t, shippedRoles, "rbac/check.yaml"), gate(flags, "live")...)
+			require.NotEmpty(t, refused)
+			assert.ElementsMatch(t, want, answerOf(t, result).results)
+		})
+	}
+}
+
+func TestAHostedClusterDoesNotBlockAnUpgradeOfClusterAPI(t *testing.T) {
+	const provider = "{apiVersion: operator.cluster.x-k8s.io/v1alpha2, kind: CoreProvider, metadata: {name: cluster-api, namespace: capi-system}, spec: {version: %s}}\n"
+	held, err := parseObjects(fmt.Appendf(nil, "---\n"+provider+`---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: prod, namespace: clusters-prod}
+spec: {controlPlaneRef: {apiGroup: hypershift.openshift.io, kind: HostedControlPlane, name: prod}}
+---
+{apiVersion: hypershift.openshift.io/v1beta1, kind: HostedControlPlane, metadata: {name: prod, namespace: clusters-prod}}
+`, "v1.14.1"))
+	require.NoError(t, err)
+
+	args := gate([]string{"-f", writeFile(t, "provider.yaml", fmt.Appendf(nil, provider, "v1.14.2"))}, "live")
+	result, refused := fakeServer(t, held, servedKinds(held)).run(t, role(t, shippedRoles, "rbac/check.yaml"), args...)
+	assert.Equal(t, program.ExitOK, result.Code, result.Stdout)
+	assert.Contains(t, result.Stdout, "v1.14.1", "the upgrade was seen")
+	assert.Empty(t, urlsOf(refused))
+}
+
+var printedInitFlags = regexp.MustCompile(`repeat preflight init with (.+?), and apply its install.yaml`)
+
+func TestTheAdvisedFlagsEndARefusalOfAPreflight(t *testing.T) {
+	args, c := withUnchanged(t, `---
+{apiVersion: rke-machine-config.cattle.io/v1, kind: Amazonec2Config, metadata: {name: workers, namespace: shop}, region: eu-west-1}
+`)
+	generatedRole := func(flags ...string) []rbacv1.PolicyRule {
+		result := program.Run(t, append([]string{
+			"preflight", "init", "flux", "--kustomization", "flux-system/clusters", "--source", "GitRepository/fleet", "--image", "rp:1", "--offline", "--write",
+		}, flags...)...)
+		require.Equal(t, program.ExitOK, result.Code, result.Stderr)
+		text, err := os.ReadFile("rollout-pin/clusters/install.yaml")
+		require.NoError(t, err)
+		return append(role(t, "", writeFile(t, "install.yaml", text)), listsOfCheckOnly...)
+	}
+
+	blocked, _ := c.run(t, generatedRole(), args...)
+	require.Equal(t, program.ExitFindings, blocked.Code, blocked.Stdout)
+	advice := printedInitFlags.FindStringSubmatch(strings.Join(strings.Fields(blocked.Stdout), " "))
+	require.NotNil(t, advice, blocked.Stdout)
+
+	passed, refused := c.run(t, generatedRole(strings.Fields(advice[1])...), args...)
+	assert.Equal(t, program.ExitOK, passed.Code, passed.Stdout)
+	assert.Empty(t, urlsOf(refused))
 }
 
 var printedRule = regexp.MustCompile(`\{apiGroups: [^}]+\}`)

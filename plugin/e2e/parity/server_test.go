@@ -90,6 +90,13 @@ func writeFile(t *testing.T, name string, content []byte) string {
 	return file
 }
 
+// listFile writes objects into a file, and returns its name.
+func listFile(t *testing.T, objects []*object) string {
+	list, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
+	require.NoError(t, err)
+	return writeFile(t, "list.json", list)
+}
+
 // run runs the plugin as a user with the rules, and also returns the requests that the cluster refused.
 func (c cluster) run(t *testing.T, rules []rbacv1.PolicyRule, args ...string) (_ program.Result, refused []*http.Request) {
 	var mu sync.Mutex
