@@ -48,9 +48,9 @@ func TestADeletionTakesOtherObjectsWithIt(t *testing.T) {
 		"one without a controller, with --prune": {
 			edit(folders+old+namespace("team"), folders+old, unowned(apply.Delete)), apply.Delete, "--prune is set",
 		},
-		"not the Namespace default":          {edit(pruning+inDefault+namespace("default"), pruning+inDefault), apply.Unchanged, ""},
-		"not an object that does not exist":  {edit(pruning+namespace("team"), pruning+old), apply.Create, ""},
-		"a pruned object keeps its reason":   {edit(pruning+old+namespace("team"), pruning), apply.Delete, prunes},
+		"not the Namespace default":         {edit(pruning+inDefault+namespace("default"), pruning+inDefault), apply.Unchanged, ""},
+		"not an object that does not exist": {edit(pruning+namespace("team"), pruning+old), apply.Create, ""},
+		"a pruned object keeps its reason":  {edit(pruning+old+namespace("team"), pruning), apply.Delete, prunes},
 		"an object that opts out of pruning": {
 			edit(pruning+annotated(fluxKey+"prune: disabled", "old")+namespace("team"), pruning), apply.Delete, removed,
 		},
