@@ -18,6 +18,14 @@ RULE_INDEX = "rules/README.md"
 FOLDER_INDEXES = ("reference.md", "providers.md")
 PARENT_LINK = re.compile(r"\]\((\.\./[^)#]*)")
 INDEX_ROW = re.compile(r"\| \[(.+?)\]\(([^)#]+\.md)\)")
+# The line of install.md that the site replaces with the README's table.
+VERSIONS_LINK = "See [the tested systems and versions](../README.md#supported-versions)."
+# A flag such as -f or --keep-waiting. theme/main.html has the same pattern.
+FLAG = re.compile(r"(?<![\w-])--?[A-Za-z][\w-]*")
+# The first cell of a row such as | `-f, --filename stringArray` | ... |
+FLAG_CELL = re.compile(r"\| `(-[^`]+)` \|")
+# The parts of a page that are not running text: code blocks, comments and tags.
+NOT_TEXT = re.compile(r"(<pre\b.*?</pre>|<!--.*?-->|<[^>]*>)", re.DOTALL)
 
 
 def on_config(config):
@@ -65,7 +73,22 @@ def github_anchor(heading, separator):
     return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
 
 
-def on_page_markdown(markdown, page, **_):
+def on_page_markdown(markdown, page, config, **_):
+    if page.file.src_uri == "install.md":
+        markdown = with_supported_versions(markdown, Path(config["docs_dir"]).parent / "README.md")
+    return with_repository_links(markdown, page)
+
+
+def with_supported_versions(markdown, readme):
+    """Shows the README's table of versions in place of the link to it, because the README is not on the site."""
+    section = re.search(r"^## Supported versions\n(.*?)^## ", readme.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+    if not section or VERSIONS_LINK not in markdown:
+        log.warning("README.md needs the section 'Supported versions', and install.md the line: %s", VERSIONS_LINK)
+        return markdown
+    return markdown.replace(VERSIONS_LINK, section[1].replace("](docs/", "]("))
+
+
+def with_repository_links(markdown, page):
     """Sends links that leave docs/ to the repository."""
     folder = posixpath.join("docs", posixpath.dirname(page.file.src_uri))
 
@@ -79,26 +102,69 @@ def on_page_markdown(markdown, page, **_):
 
 
 def on_page_content(html, page, **_):
+    report_unrendered_markdown(html, page)
+    return with_marked_flags(html)
+
+
+def report_unrendered_markdown(html, page):
     """Reports Markdown that GitHub renders and Python-Markdown does not."""
     prose = re.sub(r"<(pre|code)\b.*?</\1>|<!--.*?-->", "", html, flags=re.DOTALL)
     if leftover := re.search(r"^ *(?:[-*] |\d+\. |\|?-{3}\|).*|```.*", prose, re.MULTILINE):
         log.warning("%s: put a blank line before this list, table or block: %s", page.file.src_uri, leftover[0])
     if re.search(r"</ol>\s*(?:<!--.*?-->\s*)?<div class=\"highlight\">((?!<h\d).)*?<ol>", html, re.DOTALL):
         log.warning("%s: indent a block in a numbered list by four spaces", page.file.src_uri)
-    return html
+
+
+def with_marked_flags(html):
+    """Marks each flag for manual.css, because a browser would break the line after any of its hyphens."""
+    parts = NOT_TEXT.split(html)
+    parts[::2] = [FLAG.sub(r'<span class="flag">\g<0></span>', text) for text in parts[::2]]
+    return "".join(parts)
 
 
 def on_post_build(config):
-    """Leaves the manifests of the rules' examples out of the search, where they would match almost any word."""
     file = Path(config["site_dir"]) / "search" / "search_index.json"
     index = json.loads(file.read_text(encoding="utf-8"))
-    entries = []
-    for entry in index["docs"]:
+    index["docs"] = without_rule_examples(index["docs"])
+    tag_flags(index["docs"], Path(config["docs_dir"]))
+    file.write_text(json.dumps(index), encoding="utf-8")
+
+
+def without_rule_examples(entries):
+    """Leaves the manifests of the rules' examples out of the search, where they would match almost any word."""
+    kept = []
+    for entry in entries:
         page, _, anchor = entry["location"].partition("#")
         if page.startswith("rules/") and page != "rules/":
             if anchor.startswith(("an-example", "accept-a-finding", "source")):
                 continue
             entry["text"] = entry["text"].partition("An example that fails")[0]
-        entries.append(entry)
-    index["docs"] = entries
-    file.write_text(json.dumps(index), encoding="utf-8")
+        kept.append(entry)
+    return kept
+
+
+def tag_flags(entries, docs):
+    """Makes the search for a flag rank the section that describes the flag first.
+
+    The search splits --keep-waiting into two common words. So the section "Flags" of wait gets the
+    tag _flag_keep_waiting_, which theme/main.html adds to the query. A tag outweighs all other matches.
+    The last term of a query also matches as a prefix, so the final underscore keeps -n from finding --now.
+    """
+    sections = {entry["location"]: entry for entry in entries}
+    for location, flag in described_flags(docs):
+        name = flag.lstrip("-").replace("-", "_")
+        sections[location].setdefault("tags", []).append(f"_flag_{name}_")
+
+
+def described_flags(docs):
+    """Lists the flags in the tables of the reference, as in ("reference/wait/#flags", "--keep-waiting")."""
+    flags = []
+    for page in [docs / "reference.md", *sorted((docs / "reference").glob("*.md"))]:
+        url = page.relative_to(docs).with_suffix("").as_posix() + "/"
+        anchor = ""
+        for line in page.read_text(encoding="utf-8").splitlines():
+            if line.startswith("## "):
+                anchor = "#" + github_anchor(line.removeprefix("## "), "-")
+            elif cell := FLAG_CELL.match(line):
+                flags += [(url + anchor, flag) for flag in FLAG.findall(cell[1])]
+    return flags
