@@ -2,7 +2,11 @@ package livetest
 
 import (
 	"fmt"
+	"os"
+	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -117,4 +121,24 @@ func TestPreflightOnShardedFlux(t *testing.T) {
 	require.Len(t, initWarnings(o.generate("flux", "--dir", "clusters/gate"), gated, "clusters/gate", "--dir"), 1)
 	o.kubectl("", "label", "-n", "tenant", "kustomization/sharded", "kustomize.toolkit.fluxcd.io/name=sharded", "kustomize.toolkit.fluxcd.io/namespace=tenant")
 	require.Len(t, initWarnings(o.generate("flux"), gated), 1, "it applies itself")
+}
+
+func TestDoctorAcceptsAReleasedRole(t *testing.T) {
+	released, err := os.ReadFile("../parity/testdata/v0.18.0/flux.yaml")
+	require.NoError(t, err)
+	const role = "rollout-pin.tenant.sharded"
+
+	o := operator{plane: startOwn(t), t: t, target: []string{"--kustomization", "tenant/sharded"}}
+	o.admin = kubeconfig(t, o.plane, "admin", "system:masters")
+	t.Chdir(t.TempDir())
+	o.define("", "Kustomization.kustomize.toolkit.fluxcd.io/v1", "GitRepository.source.toolkit.fluxcd.io/v1", "HelmRelease.helm.toolkit.fluxcd.io/v2")
+	o.define("", "HetznerBareMetalHost.infrastructure.cluster.x-k8s.io/v1beta1")
+	o.put(namespaces("flux", "tenant") + shardedFlux)
+	o.install("flux")
+	hasRBACProblem := func() bool { return slices.ContainsFunc(o.doctor(o.admin).results["problem"], ofCheck("rbac").matches) }
+
+	o.patch("", "clusterrole/"+role, `{"rules": []}`)
+	require.Eventually(t, hasRBACProblem, patience, 100*time.Millisecond)
+	o.put(strings.ReplaceAll(string(released), "rollout-pin.flux-system.clusters", role))
+	require.Eventually(t, func() bool { return !hasRBACProblem() }, patience, 100*time.Millisecond)
 }
