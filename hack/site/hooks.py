@@ -26,6 +26,9 @@ FLAG = re.compile(r"(?<![\w-])--?[A-Za-z][\w-]*")
 FLAG_CELL = re.compile(r"\| `(-[^`]+)` \|")
 # The parts of a page that are not running text: code blocks, comments and tags.
 NOT_TEXT = re.compile(r"(<pre\b.*?</pre>|<!--.*?-->|<[^>]*>)", re.DOTALL)
+TABLE = re.compile(r"<table>.*?</table>", re.DOTALL)
+# Code that would make a column too wide, such as awsLaunchTemplate.instanceMetadataOptions.httpTokens.
+LONG_CODE = re.compile(r"<code>[^<]{25,}</code>")
 
 
 def on_config(config):
@@ -103,7 +106,7 @@ def with_repository_links(markdown, page):
 
 def on_page_content(html, page, **_):
     report_unrendered_markdown(html, page)
-    return with_marked_flags(html)
+    return with_marked_flags(with_breakable_fields(html))
 
 
 def report_unrendered_markdown(html, page):
@@ -113,6 +116,14 @@ def report_unrendered_markdown(html, page):
         log.warning("%s: put a blank line before this list, table or block: %s", page.file.src_uri, leftover[0])
     if re.search(r"</ol>\s*(?:<!--.*?-->\s*)?<div class=\"highlight\">((?!<h\d).)*?<ol>", html, re.DOTALL):
         log.warning("%s: indent a block in a numbered list by four spaces", page.file.src_uri)
+
+
+def with_breakable_fields(html):
+    """Lets a long field path in a table break after a dot, so that the last columns stay in view."""
+    def breakable(code):
+        return re.sub(r"\.(?=[A-Za-z])", ".<wbr>", code[0])
+
+    return TABLE.sub(lambda table: LONG_CODE.sub(breakable, table[0]), html)
 
 
 def with_marked_flags(html):
