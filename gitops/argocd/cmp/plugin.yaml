@@ -4,7 +4,7 @@
 # to the native generator, which checks nothing.
 #
 # To block rollouts and deletions, put two files next to kustomization.yaml: .rollout-pin-base
-# with the previous build, and .rollout-pin.yaml with requireApproval: true.
+# with the build that was last synced, and .rollout-pin.yaml with requireApproval: true.
 apiVersion: argoproj.io/v1alpha1
 kind: ConfigManagementPlugin
 metadata:
