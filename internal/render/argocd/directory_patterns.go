@@ -79,12 +79,14 @@ func versionDependentGap(s *render.Source, files []selectedFile) (gap render.Gap
 	for _, f := range doubtful {
 		inputs = append(inputs, f.name)
 		for _, o := range withoutApprovals(f.Objects) {
-			inputs = append(inputs, o.Group(), o.Kind, o.Namespace, o.Name)
+			inputs = append(inputs, manifest.Hash(f.name, o.Group(), o.Kind, o.Namespace, o.Name))
 			if repeating := definitions.filesWith(o); len(repeating) > 1 {
 				inputs = append(inputs, lists.Map(repeating, s.Tree.ID)...)
 			}
 		}
 	}
+
+	slices.Sort(inputs) // The order of documents makes no difference.
 
 	shown := s.Show(doubtful[0].name)
 	gap = render.ReviewGap("Argo CD 3.6 and earlier releases disagree on whether directory.include and directory.exclude select " + shown)
