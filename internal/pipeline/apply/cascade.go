@@ -122,7 +122,7 @@ func (d deletions) addNamespaceOrCRD(o *Outcome, outcomes []*Outcome) {
 	if len(o.RenderedInBase) == 0 || !isNamespace && !manifest.DefinesKinds(o.GroupKind) {
 		return
 	}
-	if !hasController(o.RenderedInBase[0].Unit) && !d.isPrunedManifest(o, outcomes) {
+	if !hasController(o.RenderedInBase[0].Unit) && !isPrunedManifest(o, outcomes) {
 		return // kubectl does not prune one that merely left a folder
 	}
 
@@ -132,14 +132,6 @@ func (d deletions) addNamespaceOrCRD(o *Outcome, outcomes []*Outcome) {
 	}
 	group := manifest.DefinedGroup(o.Old[0])
 	d.crdsByGroup[group] = append(d.crdsByGroup[group], o)
-}
-
-// isPrunedManifest reports whether --prune deletes a Namespace or CRD that no controller applied. One that the base
-// has only as a dump may never have had a manifest, so its absence from the input shows nothing.
-func (d deletions) isPrunedManifest(o *Outcome, outcomes []*Outcome) bool {
-	return o.Action == Delete && o.Old[0].Rendered() && !slices.ContainsFunc(outcomes, func(other *Outcome) bool {
-		return other.Reference == o.Reference && d.targets().isSharedInHead(other)
-	})
 }
 
 // deleteWithNamespaceOrCRD deletes an existing object along with its Namespace, or the definition of its

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // A copy makes a folder a target of its own, although it may share its cluster with the others:
@@ -58,12 +57,4 @@ func (c targetContents) mayReach(container *Outcome, u *target.Unit) bool {
 		}
 	}
 	return !slices.ContainsFunc(c.pools[container.Target], func(pool model.Reference) bool { return c.outcomes[objectInTarget{pool, u.Target}] != nil })
-}
-
-// isSharedInHead reports whether the head defines an object outside the folder of a target with pools, so that any
-// target may get it. An example is shared/namespace.yaml, which replaces the copies in east and west.
-func (c targetContents) isSharedInHead(o *Outcome) bool {
-	return slices.ContainsFunc(o.RenderedInHead, func(head target.DeliveredObject) bool {
-		return len(c.pools[o.Target]) == 0 || !revision.Within(head.Unit.ManagementClusterPath, o.Target.Folder)
-	})
 }

@@ -5,7 +5,9 @@ package format
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 
@@ -40,6 +42,20 @@ const ChecksumPrefix = "rollout-pin.dev/left-out:"
 
 // Part returns the value of PartAnnotation for one ConfigMap of a snapshot, counted from 1.
 func Part(number, total int, name string) string { return fmt.Sprintf(partLayout, number, total, name) }
+
+// fileName ends the file name of a snapshot ConfigMap's data, mounted or not.
+var fileName = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
+
+// IsStored reports whether an object was read from a snapshot of any release.
+func IsStored(o *model.Object) bool {
+	return HasVersion(o) || strings.Contains(o.Origin.File, "desired-") && fileName.MatchString(o.Origin.File)
+}
+
+// HasVersion reports whether an object has VersionAnnotation.
+func HasVersion(o *model.Object) bool {
+	_, marked := o.Annotation(VersionAnnotation)
+	return marked
+}
 
 // Annotate sets an annotation on a manifest.
 func Annotate(manifest *yaml.Node, key, value string) {

@@ -25,7 +25,7 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 	objects = lists.Filter(objects, func(object *model.Object) bool { return desired.Reads(object.GroupKind()) })
 	// Skip the objects of the previous snapshot, which the application delivers too. If the input is
 	// nothing but a snapshot, keep it.
-	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
+	if manifests := slices.DeleteFunc(slices.Clone(objects), format.HasVersion); len(manifests) > 0 {
 		objects = manifests
 	}
 	isSecret := secretMatcher(objects, secrets)
@@ -56,11 +56,6 @@ func (o *snapshotOptions) warnIfDefinitionsDiffer(earlier, object *model.Object)
 	warning := fmt.Sprintf("warning: %s %s/%s is defined more than once, and the snapshot holds only one of the definitions; pass only the manifests of one management cluster",
 		object.Kind, object.Namespace, object.Name)
 	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(warning)))
-}
-
-func isFromSnapshot(o *model.Object) bool {
-	_, marked := o.Annotation(format.VersionAnnotation)
-	return marked
 }
 
 // withPlaceholders puts variables such as ${NAME} back in place of two kinds of values: guessed ones,

@@ -8,12 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -73,7 +73,7 @@ func baseIsSnapshotOrDump(mgmt management.Cluster) bool {
 		return false
 	}
 	return slices.ContainsFunc(mgmt.Base.All(), func(o *model.Object) bool {
-		return kinds.DescribesMachines(o.GroupKind()) && (snapshot.IsStored(o) || management.CameFromAPIServer(o))
+		return kinds.DescribesMachines(o.GroupKind()) && (format.IsStored(o) || management.CameFromAPIServer(o))
 	})
 }
 

@@ -4,7 +4,6 @@ package snapshot
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -28,9 +27,6 @@ type Opened struct {
 	hasPartialObjects bool
 }
 
-// snapshotFileName ends the file name of a snapshot ConfigMap's data, mounted or not.
-var snapshotFileName = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
-
 // Open prepares the desired objects for a comparison with the base, which may be nil. A snapshot has a
 // checksum where the base has a script, so without this, every script would look edited. Ordinary
 // manifests pass through unchanged.
@@ -50,7 +46,7 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 		if err != nil {
 			return nil, err
 		}
-		if hasFormatVersion(o) {
+		if format.HasVersion(o) {
 			o = format.WithoutMarkers(o) // the snapshot's own annotations would look like edits
 			withoutAnnotations = append(withoutAnnotations, o)
 		}
@@ -85,7 +81,7 @@ const (
 func storedFormatOf(o *model.Object) (storedFormat, error) {
 	version, annotated := o.Annotation(format.VersionAnnotation)
 	switch {
-	case !annotated && isInSnapshotFile(o):
+	case !annotated && format.IsStored(o):
 		return undeclaredFormat, nil
 	case !annotated:
 		return plainManifest, nil
@@ -129,24 +125,12 @@ func (s *Opened) fillOldFormatFromBase(objects []*model.Object, base *model.Snap
 	}
 }
 
-// IsStored reports whether an object was read from a snapshot of any release.
-func IsStored(o *model.Object) bool { return hasFormatVersion(o) || isInSnapshotFile(o) }
-
-func isInSnapshotFile(o *model.Object) bool {
-	return strings.Contains(o.Origin.File, "desired-") && snapshotFileName.MatchString(o.Origin.File)
-}
-
-func hasFormatVersion(o *model.Object) bool {
-	_, marked := o.Annotation(format.VersionAnnotation)
-	return marked
-}
-
 // restoreChecksums replaces each checksum by the base's text of that field, if the text has this checksum.
 // If the base is a snapshot too, it is restored from the input in the same way.
 func (s *Opened) restoreChecksums(base *model.Snapshot) {
 	var matched []*model.ObjectRef
 	s.Objects, matched = desired.RestoreMatching(s.Objects, base)
-	if slices.ContainsFunc(base.All(), hasFormatVersion) {
+	if slices.ContainsFunc(base.All(), format.HasVersion) {
 		var inBase []*model.ObjectRef
 		s.Base, inBase = desired.RestoreMatching(base, s.Objects)
 		matched = append(matched, inBase...)
