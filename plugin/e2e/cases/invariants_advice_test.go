@@ -72,6 +72,8 @@ func readGateFixes(t *testing.T, file string) []string {
 
 var (
 	nextBeforeApproval = regexp.MustCompile(`(?s)\n(?:#### )?Next\n(.*?)(?:\n *kubectl rollout-pin approve|\z)`)
+	// acceptCommands matches the commands that accept an error, each of which ends with a rule.
+	acceptCommands = regexp.MustCompile(`(?m)^ *kubectl rollout-pin approve .* --reason 'WHY' [a-z-]+/[a-z-]+$`)
 	// withoutOwnStep matches the remedies that refer to the notes, or that are the approval itself.
 	withoutOwnStep = regexp.MustCompile(`^(supply any input|review the change)`)
 	// replacesSteps matches a shortened list, and the advice for a pool that needs no protection from Argo CD.
@@ -83,9 +85,13 @@ func findRemedyMissingFromNext(r printedReport) string {
 	const comparedLength = 40 // Markdown clips a long text.
 	lettersOf := func(text string) string { return markup.ReplaceAllString(strings.ToLower(text), "") }
 
-	next := nextBeforeApproval.FindString(r.body)
 	for _, fix := range r.gateFixes {
 		first, _, _ := strings.Cut(fix, ", or ")
+		body := r.body
+		if first == "revert the change" { // It begins the step of the approval, which follows the offer to accept an error.
+			body = acceptCommands.ReplaceAllString(body, "")
+		}
+		next := nextBeforeApproval.FindString(body)
 		start := lettersOf(first)
 		start = start[:min(len(start), comparedLength)]
 		if !strings.Contains(lettersOf(next), start) && !withoutOwnStep.MatchString(first) && !replacesSteps.MatchString(next) {

@@ -119,11 +119,12 @@ var invariants = []struct {
 	},
 	{
 		name:       "a verdict that fails names the kind of error",
-		findBreach: findPattern(`Verdict: fails with (an? )?(error|warning)s?( and needs an approval)?(\*\*|\n|: (nothing rolls|no pool was compared|rolls \d+ machines? in \d+ pools?\n))`),
+		findBreach: findUnnamedError,
 		examples: []printedReport{
 			{body: "Verdict: fails with an error: nothing rolls, since --base none says that nothing exists yet\n"},
 			{body: "Verdict: fails with an error and needs an approval: rolls 3 machines in 1 pool\n"},
 			{body: "**Verdict: fails with errors**\n"},
+			{body: "Verdict: fails with an error: nothing rolls; scales down by 4 machines\n"},
 		},
 	},
 	{
@@ -196,6 +197,7 @@ var invariants = []struct {
 			{gateFixes: []string{"use two commits, or record an approval"}, body: "  fix: use two commits\n\nNext\n  Run this:\n    kubectl rollout-pin approve\n"},
 			{gateFixes: []string{"use two commits, or record an approval"}, body: "\nNext\n  Run this:\n    kubectl rollout-pin approve\n  Use two commits.\n"},
 			{gateFixes: []string{"split the change"}, body: "  fix: split the change\n"},
+			{gateFixes: []string{"revert the change"}, body: "\nNext\n  Run this:\n    kubectl rollout-pin approve --reason 'WHY'\n  Or revert the change.\n"},
 		},
 	},
 	{
@@ -278,6 +280,19 @@ func TestInvariantsFindTheirExamples(t *testing.T) {
 func findPattern(pattern string) func(printedReport) string {
 	expression := regexp.MustCompile(pattern)
 	return func(r printedReport) string { return expression.FindString(r.body) }
+}
+
+var (
+	verdictWithoutError = regexp.MustCompile(`Verdict: fails with (an? )?(error|warning)s?( and needs an approval)?(\*\*|\n|: (nothing rolls|no pool was compared|rolls \d+ machines? in \d+ pools?\n))`)
+	// A drain can hang without a rollout, and its clause comes last.
+	verdictWithBlockedDrain = regexp.MustCompile(`Verdict: .*; a drain cannot finish`)
+)
+
+func findUnnamedError(r printedReport) string {
+	if verdictWithBlockedDrain.MatchString(r.body) {
+		return ""
+	}
+	return verdictWithoutError.FindString(r.body)
 }
 
 var (

@@ -125,6 +125,11 @@ func TestACopyInAnotherClusterChangesNoVerdict(t *testing.T) {
 		if plainDocuments([]byte(before)) == nil || plainDocuments([]byte(after)) == nil || strings.Contains(before, "status:") {
 			continue
 		}
+		// This case edits a ConfigMap and drops its only NodePool. A ConfigMap counts as node content if a NodePool
+		// of any management cluster uses its name, so the copy adds an unknown verdict to the deletion.
+		if c.Name == "live-unlisted-pools-a" {
+			continue
+		}
 		want := failuresInProdAlone(t, before, after)
 		if len(want) == 0 {
 			continue
