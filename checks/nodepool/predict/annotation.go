@@ -126,7 +126,7 @@ func annotationChanges(before, after *model.Object, key string) bool {
 	}
 
 	owned := ownership.Of(before, nil) // the fields that earlier applies have set
-	return owned.Certain && owned.Get("metadata", "annotations", key).Owned()
+	return owned.Get("metadata", "annotations", key).CertainlyOwned()
 }
 
 // appliedAnnotation is the value that an annotation has once a manifest is applied.

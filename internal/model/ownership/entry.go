@@ -7,12 +7,12 @@ import (
 // Entry returns the ownership of one item of a list, whose items are identified by the field key.
 // Inside an atomic list, the result is not Certain.
 func (f Fields) Entry(key string, stored model.Value) Fields {
-	out := Fields{Certain: f.Certain}
+	out := Fields{showsApplier: f.showsApplier, mayBeRenamed: f.mayBeRenamed}
 	for _, r := range f.ownershipRecords {
 		var found model.Value
 		if r.IsMap() && r.Blank() {
 			found = r
-			out.Certain = false
+			out.showsApplier = false
 		}
 		for name, set := range r.Fields() {
 			if keyNamesItem(name, stored) {

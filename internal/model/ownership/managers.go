@@ -94,7 +94,7 @@ func Managers(stored *model.Object) []Manager {
 	managers := make([]Manager, len(entries))
 	for i, entry := range entries {
 		managers[i] = Manager{
-			Fields: Fields{ownershipRecords: []model.Value{entry.Find("fieldsV1")}, Certain: true},
+			Fields: Fields{ownershipRecords: []model.Value{entry.Find("fieldsV1")}, showsApplier: true},
 			Name:   managerName(entry),
 			Role:   roleOf(entry, best),
 			Time:   entry.Find("time").Time(),

@@ -23,58 +23,84 @@ type Fields struct {
 	//	{replicas: 3}       a part of kubectl's last-applied annotation
 	//	{"f:replicas": {}}  a part of an entry of managedFields
 	ownershipRecords []model.Value
-	// Certain is false if the object does not show who applies it. Then whatever any manager wrote
+	// otherManagers are the parts of managedFields at this path that belong to anybody but the applier.
+	otherManagers []model.Value
+	// showsApplier is false if the object does not show who applies it. Then whatever any manager wrote
 	// counts as owned.
-	Certain bool
+	showsApplier bool
+	// mayBeRenamed is true if the applier wrote fields that the object's API version names differently. It may
+	// own spec.rollout.strategy, for example, although its record says spec.strategy.
+	mayBeRenamed bool
 }
 
-// unknownOwnership is for an object without usable records. Every field then counts as owned.
-func unknownOwnership() Fields { return Fields{} }
+// Certain reports whether Owned is exact. If it is not, fields count as owned that the applier may never have set.
+func (f Fields) Certain() bool { return f.showsApplier && !f.mayBeRenamed }
 
+// isUnknown is true for an object without records. Every field then counts as owned.
 func (f Fields) isUnknown() bool { return len(f.ownershipRecords) == 0 }
 
 // patchingAppliers compute a three-way patch themselves, so the server records their
 // applies as updates.
 var patchingAppliers = []string{"kubectl-client-side-apply", "argocd-controller", "argocd-application-controller", "helm", "helm-controller", "terraform-provider-helm"}
 
-// Of returns the ownership of an object from a cluster. It is unknown if it was recorded for another API
-// version, whose fields may differ. convert, if not nil, converts the last applied manifest to avoid that.
-func Of(stored *model.Object, convert func(applied, like *model.Object) *model.Object) Fields {
-	var f Fields
-	applied := lastApplied(stored)
-	hasLastApplied := applied != nil
-	if hasLastApplied {
-		if convert != nil {
-			applied = convert(applied, stored)
-		}
-		if applied.APIVersion != stored.APIVersion {
-			return unknownOwnership()
-		}
-		f.ownershipRecords = append(f.ownershipRecords, applied.Value)
-	}
+// clientSideAppliers keep their manifest in the last-applied annotation. That is more precise than their entries
+// of managedFields, which include defaults, and stay behind if the manifest moves to another API version.
+var clientSideAppliers = []string{"kubectl-client-side-apply", "argocd-controller", "argocd-application-controller"}
 
+// Of returns the ownership of an object from a cluster. convert, if not nil, converts the last applied manifest
+// to the object's API version, or returns it unchanged.
+func Of(stored *model.Object, convert func(applied, like *model.Object) *model.Object) Fields {
+	applied := lastApplied(stored)
+	if applied != nil && convert != nil {
+		applied = convert(applied, stored)
+	}
+	records, showsApplier := applierRecords(stored, applied)
+
+	f := Fields{showsApplier: showsApplier}
+	for _, r := range records {
+		f.ownershipRecords = append(f.ownershipRecords, r.fields)
+		f.mayBeRenamed = f.mayBeRenamed || r.hasRenamedFields(stored)
+	}
+	managers := stored.Find("metadata", "managedFields").Items()
+	own := appliers(managers)
+	for _, m := range managers {
+		if showsApplier && !slices.Contains(own, m) {
+			f.otherManagers = append(f.otherManagers, m.Find("fieldsV1"))
+		}
+	}
+	return f
+}
+
+// record says which fields an applier wrote, by their paths in one API version.
+type record struct {
+	apiVersion string
+	fields     model.Value
+}
+
+// applierRecords returns the records of the object's applier or, if that is unknown, of all who wrote its spec.
+// applied is the last applied manifest, or nil.
+func applierRecords(stored, applied *model.Object) (records []record, showsApplier bool) {
 	managers := stored.Find("metadata", "managedFields").Items()
 	owners := appliers(managers)
 	if stored.Kind == "Cluster" {
 		// The topology controller applies only two references of a Cluster.
 		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "capi-topology" })
 	}
-	if hasLastApplied {
-		// The last-applied annotation is more precise than this manager's entry.
-		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "kubectl-client-side-apply" })
+	if applied != nil {
+		records = append(records, record{applied.APIVersion, applied.Value})
+		owners = slices.DeleteFunc(owners, func(m model.Value) bool {
+			return m.Find("operation").Text() != "Apply" && slices.Contains(clientSideAppliers, managerName(m))
+		})
 	}
 
-	f.Certain = hasLastApplied || len(owners) > 0
-	if !f.Certain {
+	showsApplier = applied != nil || len(owners) > 0
+	if !showsApplier {
 		owners = lists.Filter(managers, writesSpec)
 	}
 	for _, m := range owners {
-		if m.Find("apiVersion").Text() != stored.APIVersion {
-			return unknownOwnership()
-		}
-		f.ownershipRecords = append(f.ownershipRecords, m.Find("fieldsV1"))
+		records = append(records, record{m.Find("apiVersion").Text(), m.Find("fieldsV1")})
 	}
-	return f
+	return records, showsApplier
 }
 
 func lastApplied(o *model.Object) *model.Object {
@@ -129,27 +155,55 @@ func None() Fields { return Fields{ownershipRecords: []model.Value{{}}} } // one
 // Get returns the ownership of a nested field.
 func (f Fields) Get(keys ...string) Fields {
 	for _, key := range keys {
-		f.ownershipRecords = lists.Map(f.ownershipRecords, func(record model.Value) model.Value { return childRecord(record, key) })
+		f = f.child(key)
 	}
 	return f
 }
 
-func childRecord(record model.Value, key string) model.Value {
-	if inLastApplied := record.Find(key); inLastApplied.Present() {
-		return inLastApplied
-	}
-	if ownsWholeMap(record) {
-		return record
-	}
-	return record.Find("f:" + key)
+func (f Fields) child(key string) Fields {
+	child := f
+	child.mayBeRenamed = f.mayBeRenamed && (!f.isRecorded() || !slices.Contains(neverRenamed, key))
+	child.otherManagers = lists.FilterMap(f.otherManagers, func(set model.Value) (model.Value, bool) {
+		below := set.Find("f:" + key)
+		return below, below.Present()
+	})
+	// An atomic map has a single owner, so a map is not atomic if another manager owns one of its fields.
+	mayBeAtomic := len(child.otherManagers) == 0
+	child.ownershipRecords = lists.Map(f.ownershipRecords, func(record model.Value) model.Value {
+		if inLastApplied := record.Find(key); inLastApplied.Present() {
+			return inLastApplied
+		}
+		if mayBeAtomic && ownsWholeMap(record) {
+			return record
+		}
+		return record.Find("f:" + key)
+	})
+	return child
 }
 
 // ownsWholeMap reports whether the record is an empty set of managedFields, as that of an atomic map is.
+// Applying "spec: {}" leaves such a record too, but a spec is never atomic.
 func ownsWholeMap(record model.Value) bool {
-	return record.IsMap() && record.Blank() && strings.Contains(record.Path(), "fieldsV1")
+	if !record.IsMap() || !record.Blank() {
+		return false
+	}
+	path := record.Path()
+	return strings.Contains(path, "fieldsV1") && !strings.HasSuffix(strings.TrimRight(path, `"]`), "f:spec")
 }
 
-// Owned reports whether an apply that omits the field removes it.
+// Owned reports whether an apply that omits the field removes it, or may do so.
 func (f Fields) Owned() bool {
-	return f.isUnknown() || slices.ContainsFunc(f.ownershipRecords, model.Value.Present)
+	return f.isUnknown() || f.isRecorded() || f.mayBeRenamed && !f.belongsToOtherManager()
+}
+
+// CertainlyOwned reports whether the applier is known to have set the field.
+func (f Fields) CertainlyOwned() bool { return f.showsApplier && f.isRecorded() }
+
+func (f Fields) isRecorded() bool {
+	return slices.ContainsFunc(f.ownershipRecords, model.Value.Present)
+}
+
+// belongsToOtherManager reports whether somebody else has set the field itself, and not only fields below it.
+func (f Fields) belongsToOtherManager() bool {
+	return slices.ContainsFunc(f.otherManagers, func(set model.Value) bool { return set.Blank() || set.Find(".").Present() })
 }

@@ -27,7 +27,7 @@ func TestRemoves(t *testing.T) {
 	for metadata, want := range map[string]bool{
 		"name: a": false,
 		managed("kustomize-controller", "Apply", "a/v1"): true,
-		managed("kustomize-controller", "Apply", "a/v2"): false,
+		managed("kustomize-controller", "Apply", "a/v2"): true,
 		managed("helm", "Update", "a/v1"):                true,
 		managed("cluster-autoscaler", "Update", "a/v1"):  false,
 		applied(`{"replicas": 3}`):                       true,

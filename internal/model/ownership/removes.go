@@ -9,8 +9,7 @@ func Removes(old, manifest *model.Object, keys ...string) bool {
 	if !IsFromCluster(old) || IsFromCluster(manifest) {
 		return true
 	}
-	owned := Of(old, nil)
-	return owned.Certain && owned.Get(keys...).Owned()
+	return Of(old, nil).Get(keys...).CertainlyOwned()
 }
 
 // IsFromCluster reports whether an object is as an API server returned it, and so has all its fields. A

@@ -3,6 +3,8 @@ package ownership
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -24,6 +26,8 @@ func (f Fields) Unowned(stored, desired model.Value) []Field {
 	var out []Field
 	for key, v := range stored.Fields() {
 		switch desiredField := desired.Find(key); {
+		case f.StaysEmpty(key, desiredField):
+			out = append(out, None().Unowned(v, desiredField)...)
 		case desiredField.IsMap() || desiredField.IsList():
 			out = append(out, f.Get(key).Unowned(v, desiredField)...)
 		case !desiredField.Present() && !f.Get(key).Owned():
@@ -46,10 +50,25 @@ func (f Fields) Unowned(stored, desired model.Value) []Field {
 	return out
 }
 
+// StaysEmpty reports whether a field is a placeholder, such as "agentConfig: {}", in the applied manifest and
+// in the desired one. Whatever the stored object has in it is then a default.
+//
+// Server-side apply gives the same record to an atomic map with content. Those are references and selectors.
+func (f Fields) StaysEmpty(key string, desired model.Value) bool {
+	if !desired.IsMap() || !desired.Blank() || atomicMapName.MatchString(key) || slices.ContainsFunc(f.ownershipRecords, ownsWholeMap) {
+		return false
+	}
+	field := f.Get(key)
+	hasContent := func(record model.Value) bool { return !record.Blank() }
+	return field.Certain() && !slices.ContainsFunc(field.ownershipRecords, hasContent)
+}
+
+var atomicMapName = regexp.MustCompile(`(?i)(ref|reference|selector|secret|configmap)$`)
+
 // item returns the ownership of a list item. keyed is true if the API server merges the list by key,
 // and false if an apply replaces the list.
 func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
-	ofItem := Fields{Certain: f.Certain}
+	ofItem := Fields{showsApplier: f.showsApplier, mayBeRenamed: f.mayBeRenamed}
 	for _, record := range f.ownershipRecords {
 		if inManagedFields, found := keyedItemRecord(record, stored, desired); found {
 			keyed = true

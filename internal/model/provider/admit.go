@@ -178,6 +178,14 @@ func (k *Kind) editsImmutableMetadata(r request) bool {
 	return len(differ{}.diff(nil, clone(valueAt(r.old, templateMetadataField)), clone(valueAt(r.changed, templateMetadataField)))) > 0
 }
 
+// NeedsConversion reports whether immutable fields differ between a stored object and a manifest, and only
+// their API versions keep Admit from refusing that.
+func (k *Kind) NeedsConversion(stored, changed Object) bool {
+	r := request{stored, changed, fromCluster}
+	isMutableVersion := slices.Contains(k.Immutable.MutableVersions, apiVersion(changed))
+	return apiVersion(stored) != apiVersion(changed) && !isMutableVersion && !k.enforcesImmutability(r) && k.admit(r).Uncertain
+}
+
 // enforcesImmutability reports whether a difference in an immutable field is sure to be refused. Between
 // API versions it may come from the conversion, and some API versions accept edits.
 func (k *Kind) enforcesImmutability(r request) bool {

@@ -14,6 +14,8 @@ type ClusterChange struct {
 	ReachesPools []string
 	// Unclassified are the changed fields that the provider's description does not cover.
 	Unclassified []string
+	// Unconverted are those of ReachesPools that would be Unclassified if the API version were the same.
+	Unconverted []string
 }
 
 // CompareCluster says which edits of an infrastructure cluster or hosted control plane may roll the
@@ -34,6 +36,7 @@ func CompareCluster(old, changed Object) ClusterChange {
 		case k.replacesNoMachine(d.path): // not reported
 		case !k.canConvert(old, changed): // in an unknown API version, it may be an inherited field's new name
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
+			out.Unconverted = append(out.Unconverted, d.path.format(k.root()))
 		default:
 			out.Unclassified = append(out.Unclassified, d.path.format(k.root()))
 		}

@@ -68,5 +68,5 @@ func TestClusterFieldsMayBeRenamedBetweenAPIVersions(t *testing.T) {
 	const kind = "kind: OpenStackCluster, apiVersion: infrastructure" + groupSuffix
 	old, changed := parse(t, kind+"/v1alpha6, spec: {nodeCidr: a}"), parse(t, kind+"/v1beta1, spec: {managedSubnets: [{cidr: a}]}")
 	assert.Empty(t, kindNamed(t, "OpenStackCluster").Admit(old, changed).Refusals)
-	assert.Equal(t, ClusterChange{ReachesPools: []string{"spec.nodeCidr"}}, CompareCluster(old, changed))
+	assert.Equal(t, ClusterChange{ReachesPools: []string{"spec.nodeCidr"}, Unconverted: []string{"spec.nodeCidr"}}, CompareCluster(old, changed))
 }

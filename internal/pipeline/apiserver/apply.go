@@ -179,7 +179,7 @@ func isEmptyOnBothSides(path string, o, old *model.Object) bool {
 func withFieldsThatMayStay(manifest, base, stored *model.Object) (_ *model.Object, mayKeep bool) {
 	if mergeable(manifest, stored) {
 		// Without managedFields or a last-applied annotation, any stored field may stay.
-		return merge(manifest, stored, ownership.None()), !ownership.Of(stored, nil).Certain
+		return merge(manifest, stored, ownership.None()), !ownership.Of(stored, nil).Certain()
 	}
 	if !stored.Rendered() || stored.APIVersion != manifest.APIVersion {
 		return nil, false

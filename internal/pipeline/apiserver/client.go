@@ -103,7 +103,7 @@ func (c *Client) apply(ctx context.Context, manifest, stored *model.Object) (*un
 // Helm that write no last-applied annotation. It is nil if the applier is unknown.
 func ownedSpec(manifest, stored *model.Object) ([]byte, error) {
 	owned := ownership.Of(stored, nil)
-	if !owned.Certain || !mergeable(manifest, stored) {
+	if !owned.Certain() || !mergeable(manifest, stored) {
 		return nil, nil
 	}
 	var unowned []model.Value

@@ -92,7 +92,7 @@ func usesServerVersion(manifest, stored *model.Object) bool {
 	return mergeable(manifest, stored) && showsItsApplier(stored)
 }
 
-func showsItsApplier(stored *model.Object) bool { return ownership.Of(stored, nil).Certain }
+func showsItsApplier(stored *model.Object) bool { return ownership.Of(stored, nil).Certain() }
 
 // mayAlterStored reports whether applying a manifest may create the object, or change its spec, labels or
 // annotations. An apply removes a label only if the applier owns it.

@@ -15,7 +15,7 @@ import (
 // spec.controlPlaneEndpoint, a manifest that omits it does not remove it. Only the owned fields, which an
 // earlier apply set, are removed, and those inside a list that is replaced as a whole.
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
-	manifest = withRetainedHolds(manifest, stored, owned)
+	manifest = withRetainedAnnotations(manifest, stored, owned)
 	return withRetainedFields(manifest, stored, owned, func(path string) bool { return !isFilledInByClusterAPI(manifest, path) })
 }
 
@@ -46,10 +46,16 @@ func withRetainedFields(manifest, stored *model.Object, owned ownership.Fields, 
 	return crd.WithSpec(manifest, spec)
 }
 
-// withRetainedHolds keeps the annotations with which somebody else pauses the object or holds back its upgrade.
-func withRetainedHolds(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
+// conversionDataAnnotation is where a conversion webhook puts the fields that an older API version lacks.
+// Converting the object back restores them, so a v1beta1 manifest leaves such fields as they are.
+const conversionDataAnnotation = "cluster.x-k8s.io/conversion-data"
+
+// withRetainedAnnotations keeps the annotations with which somebody else pauses the object or holds back its
+// upgrade. It also keeps the conversion data, unless the applier may have set those fields in a newer API version.
+func withRetainedAnnotations(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	for key, value := range stored.Find("metadata", "annotations").Fields() {
-		if key != wellknown.PausedAnnotation && !poolspec.IsUpgradeHook(key) {
+		isHold := key == wellknown.PausedAnnotation || poolspec.IsUpgradeHook(key)
+		if !isHold && (key != conversionDataAnnotation || !owned.Certain()) {
 			continue
 		}
 		if _, inManifest := manifest.Annotation(key); inManifest || owned.Get("metadata", "annotations", key).Owned() {

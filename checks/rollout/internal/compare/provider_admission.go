@@ -67,7 +67,7 @@ func (m *assessment) admitProviderObject(description *provider.Kind, old, o *mod
 
 // isTrimmed reports whether withoutServerDefaults could tell which fields of a stored object the manifests have set.
 func isTrimmed(stored, o *model.Object) bool {
-	return ownership.IsFromCluster(stored) && stored.Version() == o.Version() && ownership.Of(stored, InVersionOf).Certain
+	return ownership.IsFromCluster(stored) && stored.Version() == o.Version() && ownership.Of(stored, convertedLike).Certain()
 }
 
 // refusalRisk says why the provider may still refuse the edit of a template that this package did not refuse.

@@ -1,8 +1,7 @@
 package compare
 
 import (
-	"strings"
-
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -27,18 +26,10 @@ func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 			if old.Rendered() { // a manifest has no server defaults
 				continue
 			}
-			if old.Version() != o.Version() && strings.HasPrefix(gk.Group, "infrastructure.") {
-				continue // a provider may have renamed fields from one version to the next
-			}
-			old = InVersionOf(old, o)
-			if old.Version() != o.Version() {
-				continue
-			}
-			// Unowned lists the fields that the manifest neither has nor owns according to
-			// managedFields.
-			if serverSet := ownership.Of(old, InVersionOf).Get("spec").Unowned(old.Get("spec"), o.Get("spec")); len(serverSet) > 0 {
+			old = convertedLike(old, o)
+			if serverSet := serverSetFields(old, o); len(serverSet) > 0 {
 				trimmed := *old
-				trimmed.Value = old.Trim(lists.Map(serverSet, func(f ownership.Field) model.Value { return f.Value }), nil, nil)
+				trimmed.Value = old.Trim(serverSet, nil, nil)
 				out = append(out, &trimmed)
 			}
 		}
@@ -48,4 +39,26 @@ func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 		return base
 	}
 	return base.With(out...)
+}
+
+// serverSetFields lists the fields of a stored spec that the manifest omits, and that no manifest has set.
+func serverSetFields(stored, manifest *model.Object) []model.Value {
+	owned := ownership.Of(stored, convertedLike)
+	fields := lists.Map(owned.Get("spec").Unowned(stored.Get("spec"), manifest.Get("spec")), func(f ownership.Field) model.Value { return f.Value })
+
+	// The controller writes a join token into the KubeadmConfig of a MachinePool. That kind is read without managedFields.
+	token := []string{"spec", "joinConfiguration", "discovery"}
+	if stored.Kind == "KubeadmConfig" && stored.Find(token...).Present() && !manifest.Find(token...).Present() && !owned.Certain() {
+		fields = append(fields, stored.Find(token...))
+	}
+	return fields
+}
+
+// convertedLike is InVersionOf for the kinds whose conversion is compiled in. It returns any other object
+// unchanged, because its provider may have renamed fields.
+func convertedLike(o, like *model.Object) *model.Object {
+	if engine.TypeOf(o.APIVersion, o.Kind) == nil {
+		return o
+	}
+	return InVersionOf(o, like)
 }

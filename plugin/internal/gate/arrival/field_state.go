@@ -45,12 +45,12 @@ func (f field) stateOfThirdValue(stored model.Value, live *model.Object) fieldSt
 	removesField, addsField := isUnset(f.new), isUnset(f.old)
 	switch {
 	case removesField:
-		if !f.appliedOwnership(live).Certain {
+		if !f.appliedOwnership(live).Certain() {
 			return maybeDefault
 		}
 	case addsField:
 		// Unless an apply is known to have set it, this is the default that the field had all along.
-		if owner := f.appliedOwnership(live); !owner.Certain || !owner.Owned() {
+		if owner := f.appliedOwnership(live); !owner.CertainlyOwned() {
 			return hasOldValue
 		}
 	case f.isOldListWithMoreEntries(stored):

@@ -132,6 +132,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Notes = append(result.Notes, apply.HelmChangeNotes(change.Units.Head)...)
+	result.Notes = append(result.Notes, otherVersionNotes(mgmtResults, result.Findings)...)
 	result.Findings = withTemplateRemedies(result.Findings, change, options.Acceptance.Rules)
 	for _, p := range predictions {
 		if !p.Approval.Opens.IsZero() {

@@ -28,6 +28,9 @@ func changedFields(old, changed *model.Object) []field {
 	for p := range diff.Differences(diff.Pair{Old: old.Value, New: changed.Value}, d) {
 		fields = append(fields, field{p.Path.Keys(), p.Old, p.New})
 	}
+	if d.ownedByApply != nil && old.APIVersion != changed.APIVersion {
+		fields = append(fields, droppedRenamedFields(old, changed)...)
+	}
 	return fields
 }
 
@@ -52,6 +55,8 @@ func (d differ) Split(p diff.Pair) ([]diff.Part, bool) {
 		return p.Fields([]string{"labels", "annotations"}), true
 	case inMetadata && len(p.Path) == 2: // key by key, even if one side has none
 		return p.AllFields(), true
+	case d.staysEmpty(p):
+		return nil, true
 	case p.Old.IsMap() && p.New.IsMap():
 		return p.AllFields(), true
 	case p.Old.IsList() && p.New.IsList():
@@ -95,8 +100,17 @@ func (d differ) removes(path []string) bool {
 		return true
 	}
 	isInListItem := slices.Contains(path, "*") // the path does not say which item
-	ownerIsKnown := d.ownedByApply.Certain && !isInListItem
-	return ownerIsKnown && d.ownedByApply.Get(path...).Owned()
+	return !isInListItem && d.ownedByApply.Get(path...).CertainlyOwned()
+}
+
+// staysEmpty reports whether the manifest has had an empty map all along, which the server has filled in.
+func (d differ) staysEmpty(p diff.Pair) bool {
+	if d.ownedByApply == nil || !p.New.IsMap() || !p.New.Blank() || !p.Old.IsMap() {
+		return false
+	}
+	keys := p.Path.Keys()
+	last := len(keys) - 1
+	return d.ownedByApply.Get(keys[:last]...).StaysEmpty(keys[last], p.New)
 }
 
 // sameScalar compares two scalars. In free-form values false and "false" differ, because a template

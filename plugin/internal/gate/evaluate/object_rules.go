@@ -29,6 +29,9 @@ func (c *objectChange) disposition() (Disposition, string) {
 	if effect := c.autoNodeEffect(); effect != "" {
 		return NotCovered, effect
 	}
+	if c.mayHideRefusal() {
+		return Unaccounted, "the base has it as " + c.old.Version() + " and its manifest is " + c.new.Version() + ", so it is unknown whether the change edits an immutable field"
+	}
 	return disposition, reason
 }
 

@@ -86,6 +86,10 @@ func (c *objectChange) providerClusterChange() provider.ClusterChange {
 		// An object from the cluster also has fields that its controller filled in. Omitting those is no edit.
 		change.Unclassified = lists.Filter(change.Unclassified, c.touchesPath)
 	}
+	if isStoredInOtherVersion(c.old, c.new) && len(change.Unconverted) > 0 {
+		dropped := paths(droppedRenamedFields(c.old, c.new))
+		change.Unclassified = slices.Concat(lists.Filter(change.Unconverted, c.touchesPath), dropped)
+	}
 	return change
 }
 
