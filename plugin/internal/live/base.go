@@ -8,13 +8,13 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -66,13 +66,14 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		fmt.Fprintf(conn.log, "The cluster does not serve %s yet, so objects of that kind are treated as new. Is this the management cluster?\n", kind)
 	}
 
-	// Read the templates that pools refer to. After a controller change, that includes all live pools.
-	referring := desired
-	if needs.allNamespaces {
-		referring = reading.Snapshot().With(desired.All()...)
-	}
+	// Read the templates that pools refer to. After a controller change, advisories ask about those of all live pools.
+	var forAdvisories []model.Reference
 	if needs.hasClusterAPI {
-		named = append(named, rollout.References(referring, reading.Snapshot())...)
+		listed := reading.Snapshot()
+		named = append(named, rollout.References(desired, listed)...)
+		if needs.allNamespaces {
+			forAdvisories = rollout.References(listed.With(desired.All()...), listed)
+		}
 	}
 	isConfigMap := func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }
 	configMaps, forbidden, err := getOrListAll(ctx, c, lists.Filter(named, isConfigMap))
@@ -80,7 +81,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		return State{}, err
 	}
 	named = append(slices.DeleteFunc(named, isConfigMap), forbidden...) // readByName records the refusal.
-	if err := readByName(ctx, c, desired, named, reading); err != nil {
+	if err := readByName(ctx, c, desired, named, forAdvisories, reading); err != nil {
 		return State{}, err
 	}
 	if err := addCapacity(ctx, c, desired, reading); err != nil {
@@ -95,11 +96,16 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		return State{}, err
 	}
 	reading.Add(controllers) // This adds the forbidden reads, which the report mentions.
+	stored := reading.Snapshot()
+	converted := readInManifestVersions(ctx, c, desired, stored, needs.listings())
+	if err := ctx.Err(); err != nil {
+		return State{}, err
+	}
 	return State{
-		Snapshot:     WithAbsent(reading.Snapshot().With(slices.Concat(running, deployed, configMaps.All())...), wrappers),
+		Snapshot:     WithAbsent(stored.With(slices.Concat(converted, running, deployed, configMaps.All())...), wrappers),
 		NotEvaluated: append(lists.Map(reading.Absent(), absentAPINote), lists.Map(unread, unreadWrapperNote)...),
-		UnreadWrappers: lists.FlatMap(unread, func(gk model.GroupKind) []model.Reference {
-			return lists.FilterMap(desired.List(gk, ""), func(o *model.Object) (model.Reference, bool) { return o.Reference(), !manifest.IsUnit(o) })
+		UnreadWrappers: lists.FlatMap(unread, func(refused model.Problem) []model.Reference {
+			return lists.FilterMap(desired.List(refused.Kind, ""), func(o *model.Object) (model.Reference, bool) { return o.Reference(), !manifest.IsUnit(o) })
 		}),
 	}, nil
 }
@@ -107,7 +113,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 // readWrappers returns the live ManifestWorks and the like that hold a pool, and that stay as they are or
 // lose their last pool. Any other that holds a pool counts as new, as stored approvals expect.
 // Our roles cannot read these kinds, which may embed Secrets.
-func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.GroupKind, err error) {
+func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.Problem, err error) {
 	for _, gk := range lists.Filter(desired.Kinds(), manifest.IsWrapper) {
 		wrappers := desired.List(gk, "")
 		reading, err := c.FollowAll(ctx, lists.Map(wrappers, (*model.Object).Reference), "")
@@ -122,29 +128,19 @@ func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapsho
 				stored = append(stored, old)
 			}
 		}
-		if wasRefused(found, gk) {
-			unread = append(unread, gk)
+		if refusal, isRefused := Refusal(found, gk); isRefused {
+			unread = append(unread, refusal)
 		}
 	}
 	return stored, unread, nil
 }
 
-func unreadWrapperNote(gk model.GroupKind) model.NotEvaluated {
+func unreadWrapperNote(refused model.Problem) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID:      evidence.EmbeddedPools,
-		Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
-		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with " + shell.Command("--overwrite --api-group %s", gk.Group),
+		Because: "the role cannot read any " + refused.Kind.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
+		How:     access.Advice(refused.Refusal),
 	}
-}
-
-// apiVersionsOf returns the API version in which each kind is written. Live objects are read in the same
-// version, so that their fields can be compared.
-func apiVersionsOf(desired *model.Snapshot) map[model.GroupKind]string {
-	versions := map[model.GroupKind]string{}
-	for _, gk := range desired.Kinds() {
-		versions[gk] = desired.List(gk, "")[0].Version()
-	}
-	return versions
 }
 
 // absentAPINote describes a cluster that does not serve Clusters or NodePools. That is normal before the

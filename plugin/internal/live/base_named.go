@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -12,8 +13,8 @@ import (
 )
 
 // readByName reads the named objects into r. The id of its "not evaluated" note decides whether a forbidden read
-// blocks the gate.
-func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
+// blocks the gate. forAdvisories are further objects that only advisories need, which say so if one is missing.
+func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named, forAdvisories []model.Reference, r *source.Reading) error {
 	listed := r.Snapshot()
 	parts := kinds.NewRequired(kinds.ObjectsWithParts(desired, listed))
 	isPartOfLive := func(ownerMatches func(*model.Object) bool) func(model.Reference) bool {
@@ -31,11 +32,17 @@ func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot,
 	// No rule needs what HyperShift generates for a hosted cluster.
 	isGenerated := isPartOfLive(pools.Hosted)
 
+	isNamed := make(map[model.Reference]bool, len(named))
+	for _, ref := range named {
+		isNamed[ref] = true
+	}
+	named = slices.Concat(named, lists.Filter(forAdvisories, func(ref model.Reference) bool { return !isNamed[ref] }))
+
 	noteID := func(ref model.Reference) string {
 		switch isPart := parts.RoleOf(ref) != kinds.Unrelated; {
 		case isPart && !kinds.IsMachineAPIGroup(ref.Group): // Our roles cannot cover a provider's own API group.
 			return "provider-group"
-		case isUneditedPart(ref), !isPart && kinds.IsOptionalInBase(ref.GroupKind):
+		case !isNamed[ref], isUneditedPart(ref), !isPart && kinds.IsOptionalInBase(ref.GroupKind):
 			return evidence.OptionalRead
 		}
 		return source.TemplateEvidence

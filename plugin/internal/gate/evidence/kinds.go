@@ -342,8 +342,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:       OptionalRead,
-		Title:    "The API server denied access to objects without which the input can still be judged, such as health checks",
-		Fix:      "Add the RBAC rule that the report names to your role.",
+		Title:    "The API server did not return objects without which the input can still be judged, such as health checks",
+		Fix:      "Add the RBAC rule that the report names to your role. After an internal error, check the provider's conversion webhook.",
 		Optional: true,
 	},
 	{

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
 const parallelGets = 16
@@ -25,18 +26,19 @@ func (c *Cluster) Follow(ctx context.Context, ref model.Reference) (o *model.Obj
 }
 
 // FollowAll reads referenced objects, and skips those that do not exist. For each forbidden kind, it
-// records a problem with evidence as the id of its "not evaluated" note.
-func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidence string) (*Reading, error) {
-	found, refused := make([]*model.Object, len(refs)), make([]*Resource, len(refs))
+// records a problem with noteID as the id of its "not evaluated" note.
+//
+// If that id marks the read as optional, an internal server error is such a problem too. The API server answers so
+// while a provider's conversion webhook is down, and the change may be the release that repairs it.
+func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, noteID string) (*Reading, error) {
+	found, resources, failures := make([]*model.Object, len(refs)), make([]Resource, len(refs)), make([]error, len(refs))
 	err := parallel.UntilError(ctx, parallelGets, refs, func(ctx context.Context, i int, ref model.Reference) error {
-		o, resource, err := c.follow(ctx, ref)
-		found[i] = o
-		if apierrors.IsForbidden(err) && resource.Name != "" { // Without a name, discovery was refused.
-			resource.Evidence = evidence
-			refused[i] = &resource
+		found[i], resources[i], failures[i] = c.follow(ctx, ref)
+		isTolerable := apierrors.IsForbidden(failures[i]) || noteID == evidence.OptionalRead && apierrors.IsInternalError(failures[i])
+		if isTolerable && resources[i].Name != "" { // Without a name, discovery failed.
 			return nil
 		}
-		return err
+		return failures[i]
 	})
 	if err != nil {
 		return nil, err
@@ -46,10 +48,20 @@ func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidenc
 		if found[i] != nil {
 			out.objects = append(out.objects, found[i])
 		}
-		if refused[i] != nil && !reported[ref.GroupKind] {
-			reported[ref.GroupKind] = true
-			out.addRefusal(*refused[i], access.Get, fmt.Sprintf("%s refuses to get objects of the kind %s.%s", c.title(), ref.Kind, ref.Group))
+		if failures[i] == nil || reported[ref.GroupKind] {
+			continue
 		}
+		reported[ref.GroupKind] = true
+		if apierrors.IsForbidden(failures[i]) {
+			resources[i].Evidence = noteID
+			out.addRefusal(resources[i], access.Get, fmt.Sprintf("%s refuses to get objects of the kind %s.%s", c.title(), ref.Kind, ref.Group))
+			continue
+		}
+		out.problems = append(out.problems, model.Problem{
+			Kind: ref.GroupKind, Evidence: noteID,
+			Message: fmt.Sprintf("%s answers with an internal error for objects of the kind %s.%s", c.title(), ref.Kind, ref.Group),
+			How:     "check that the provider's controller is running, because it serves the conversion webhook of that kind",
+		})
 	}
 	return out, nil
 }
