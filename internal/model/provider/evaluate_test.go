@@ -144,7 +144,9 @@ var edits = map[string][]string{
 		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {devices: {interfaces: [{<bridge|masquerade>: {}}]}}}}}}",
 	},
 	"AzureMachineTemplate": {
-		"refused osDisk: {<|diskSizeGB: 64>}", "refused <|image: {id: a}>", "refused <|dataDisks: [{lun: 0}]>", "uncertain dataDisks: [{nameSuffix: a, <|lun: 1>}]",
+		"refused osDisk: {<|diskSizeGB: 64>}", "refused <|image: {id: a}>", "refused <|dataDisks: [{lun: 0}]>", "refused dataDisks: [{nameSuffix: a, <|lun: 1>}]",
+		"accepted dataDisks: [{nameSuffix: a, <|lun: 1, cachingType: ReadWrite>}, {nameSuffix: b, lun: 0}]",
+		"accepted dataDisks: [{nameSuffix: a, managedDisk: {storageAccountType: UltraSSD_LRS}, <|cachingType: None>}]",
 		"accepted osDisk: {<|cachingType: None>}", "refused <|subnetName: a>", "uncertain <subnetName: a|networkInterfaces: [{subnetName: a}]>",
 	},
 	"OpenStackMachineTemplate": {"refused <|rootVolume: {sizeGiB: 50}>", "accepted identityRef: {name: a, <|type: Secret>}"},

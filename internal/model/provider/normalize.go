@@ -177,7 +177,8 @@ var normalizers = map[string]func(any) any{
 		}
 		return s
 	}),
-	"reference": forType(normalizeReference),
+	"reference":      forType(normalizeReference),
+	"azureDataDisks": forType(withAzureDiskDefaults),
 	// Cluster API fills dataSecretName in when there is a configRef.
 	"bootstrap": forType(func(b Object) any {
 		if ref, ok := b["configRef"].(Object); ok && len(ref) > 0 {
@@ -201,6 +202,34 @@ func forType[T any](reduce func(T) any) func(any) any {
 func normalizeReference(ref Object) any {
 	group, kind := GroupKind(ref)
 	return Object{"apiGroup": cmp.Or(stringAt(ref, "apiGroup"), group), "kind": kind, "name": ref["name"]}
+}
+
+// withAzureDiskDefaults fills in each data disk as the Azure provider's webhook does. managedFields cannot show
+// that these values are defaults, because the applier owns the whole list.
+func withAzureDiskDefaults(disks []any) any {
+	lowestUnusedLUN := func() float64 {
+		lun := 0.0
+		for slices.ContainsFunc(disks, func(disk any) bool { return valueAt(disk, "lun") == lun }) {
+			lun++
+		}
+		return lun
+	}
+	for _, item := range disks {
+		disk, isMap := item.(Object)
+		if !isMap {
+			continue
+		}
+		if disk["lun"] == nil {
+			disk["lun"] = lowestUnusedLUN()
+		}
+		if isZero(disk["cachingType"]) {
+			disk["cachingType"] = "ReadWrite"
+			if stringAt(disk, "managedDisk.storageAccountType") == "UltraSSD_LRS" {
+				disk["cachingType"] = "None"
+			}
+		}
+	}
+	return disks
 }
 
 func toJSON(v any) string {

@@ -173,7 +173,7 @@ func contentEditFinding(change *compare.Change, o *model.Object) (model.Finding,
 		return model.Finding{}, false
 	}
 	deployToolRenamesIt := change.Renamed != nil && change.Renamed(o)
-	if deployToolRenamesIt || differsOnlyInSpelling(change, old, o) {
+	if deployToolRenamesIt || differsOnlyInSpelling(change, old, o) || compare.IsAlreadyStored(old, o) {
 		return model.Finding{}, false
 	}
 

@@ -445,7 +445,7 @@ kinds:
   role: template
   immutable:
     always: ["*"]
-    defaulted: [acceleratedNetworking, dataDisks.*.lun, dataDisks.*.cachingType, networkInterfaces, sshPublicKey, subnetName]
+    defaulted: [acceleratedNetworking, networkInterfaces, sshPublicKey, subnetName]
     pointers:
       v1beta1: [providerID, failureDomain, image, image.id, image.sharedGallery.publisher, image.sharedGallery.offer,
         image.sharedGallery.sku, image.computeGallery.subscriptionID, image.computeGallery.resourceGroup, systemAssignedIdentityRole,
@@ -464,6 +464,7 @@ kinds:
     networkInterfaces.*.privateIPConfigs: 1
     osDisk.cachingType: None
     osDisk.osType: Linux
+  formats: &machineFormats {dataDisks: azureDataDisks}
   nullable: [spotVMOptions]
   refused:
   # Without networkInterfaces, the webhook makes one from the top-level fields of the same names.
@@ -480,6 +481,7 @@ kinds:
   group: infrastructure
   role: other
   defaults: *machineDefaults
+  formats: *machineFormats
   quantities: [spotVMOptions.maxPrice]
   immutable:
     always: [image, identity, systemAssignedIdentityRole, userAssignedIdentities, roleAssignmentName, osDisk, dataDisks, sshPublicKey,
@@ -487,8 +489,7 @@ kinds:
       virtualMachineScaleSetID, disableExtensionOperations]
     onceSet: [disableVMBootstrapExtension]
     whileSet: [acceleratedNetworking]
-    defaulted: [systemAssignedIdentityRole, roleAssignmentName, dataDisks.*.lun, dataDisks.*.cachingType, sshPublicKey,
-      spotVMOptions.evictionPolicy, diagnostics, networkInterfaces]
+    defaulted: [systemAssignedIdentityRole, roleAssignmentName, sshPublicKey, spotVMOptions.evictionPolicy, diagnostics, networkInterfaces]
 
 - kind: AzureMachinePoolMachine
   group: infrastructure

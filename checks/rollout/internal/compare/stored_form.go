@@ -1,0 +1,41 @@
+package compare
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+)
+
+// IsAlreadyStored reports whether an object from a cluster has the manifest's spec, although the two are spelled
+// differently. A webhook or controller that rewrites an object drops "files: []", adds "discovery: {}", and
+// turns "10m" into "10m0s".
+func IsAlreadyStored(stored, manifest *model.Object) bool {
+	if !ownership.IsFromCluster(stored) {
+		return false
+	}
+	edits, err := findEdits(inStorageVersion(stored).Get("spec"), inStorageVersion(manifest).Get("spec"))
+	return err == nil && !slices.ContainsFunc(edits, func(e edit) bool { return !e.addsOrRemoves() || !isEmpty(e.value()) })
+}
+
+// inStorageVersion converts one of Cluster API's own kinds to v1beta2, as its webhook does.
+func inStorageVersion(o *model.Object) *model.Object {
+	if o.Version() != "v1beta1" || engine.TypeOf(o.APIVersion, o.Kind) == nil {
+		return o
+	}
+	return InVersionOf(o, &model.Object{APIVersion: o.Group() + "/v1beta2"})
+}
+
+// isEmpty reports whether a value is one that Go's omitempty drops, or a map of such values.
+func isEmpty(v model.Value) bool {
+	if v.IsScalar() {
+		return !v.Exists() || slices.Contains([]string{"", "0", "false"}, v.Text())
+	}
+	for _, field := range v.Fields() {
+		if !isEmpty(field) {
+			return false
+		}
+	}
+	return len(v.Items()) == 0
+}
