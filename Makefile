@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers management-cluster drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -115,6 +115,12 @@ controllers:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
 		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS) \
 		-waits $(WAITS) -running 30 -faults $(FAULTS) -slow 10
+
+# An API server with Cluster API's CRDs and webhooks, which stays open until Ctrl-C:
+#   make management-cluster, then kubectl --kubeconfig bin/management-cluster.kubeconfig get crds
+management-cluster:
+	mkdir -p bin && KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
+		go test -timeout 0 -run '^TestManagementCluster$$' -args -keep-open '$(CURDIR)/bin/management-cluster.kubeconfig'
 
 # The forecast of drains, against rollouts with a real API server and scheduler:
 #   make drains SEED=4711 ROLLOUTS=500

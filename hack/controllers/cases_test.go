@@ -28,7 +28,7 @@ var excluded = map[string]string{
 }
 
 func TestControllers(t *testing.T) {
-	p := startPlane(t)
+	p := startPlane(t, planeOptions{})
 	t.Run("moments", p.testMoments)
 	t.Run("faults", p.testFaults)
 	t.Run("slow", p.testSlowRollouts)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"maps"
 	"net/http"
 	"regexp"
 	"strings"
@@ -94,6 +95,15 @@ func (m *memory) wrote(folder string, things ...string) {
 	for _, thing := range append(things, folder) {
 		m.writes[thing]++
 	}
+}
+
+// forget drops the answers about a namespace, after a write that did not pass through the memory.
+func (m *memory) forget(namespace string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	maps.DeleteFunc(m.answers, func(folder string, _ map[string]answer) bool {
+		return strings.Contains(folder, "/namespaces/"+namespace+"/")
+	})
 }
 
 // reads are the things that one pass of a reconciler has looked at, with the number

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"os"
@@ -27,13 +28,17 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
 	controlplaneadmission "sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/admission"
+	controlplaneconversion "sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/conversion"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
+	"sigs.k8s.io/cluster-api/core/webhooks/conversion"
 	"sigs.k8s.io/cluster-api/feature"
 	"sigs.k8s.io/cluster-api/util/certs"
+	capicontract "sigs.k8s.io/cluster-api/util/contract"
 	"sigs.k8s.io/cluster-api/util/index"
 	"sigs.k8s.io/cluster-api/util/secret"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -49,8 +54,8 @@ type plane struct {
 	client    client.Client
 	workloads *workloads
 	memory    *memory
-	// server is the URL of the API server.
-	server string
+	// server is the URL of the API server, and kubeconfig a file with its administrator's credentials.
+	server, kubeconfig string
 	// loops are the reconcilers in their order; owners follow them.
 	loops, owners []loop
 	// kinds are all that belong to Cluster API.
@@ -59,8 +64,17 @@ type plane struct {
 	ca *certs.KeyPair
 }
 
+// planeOptions say how much a plane is like an installed management cluster.
+type planeOptions struct {
+	// converts turns on the conversion webhooks. They slow down every write, because the API server
+	// then caches each object in both versions.
+	converts bool
+	// isExternal is for a server that other programs write to. It has no stand-in provider, and no reads are remembered.
+	isExternal bool
+}
+
 // startPlane starts it all; it ends with the test.
-func startPlane(t *testing.T) *plane {
+func startPlane(t *testing.T, options planeOptions) *plane {
 	t.Helper()
 	assets := realtest.Kube(t)
 	log.SetLogger(logr.Discard())
@@ -72,22 +86,22 @@ func startPlane(t *testing.T) *plane {
 		env.CRDs = append(env.CRDs, contractCRDs(t, filepath.Join(module, part, "config/crd/bases"))...)
 		addWebhooks(t, env, part, filepath.Join(module, part, "config/webhook/manifests.yaml"))
 	}
-	env.CRDs = append(env.CRDs, standIns("DockerCluster", "DockerClusterTemplate", "DockerMachine", "DockerMachineTemplate", "DockerMachinePool", "DockerHost")...)
-	for _, crd := range standIns("PlainConfig", "PlainConfigTemplate") {
-		crd.Spec.Group = bootstrapv1.GroupVersion.Group
-		crd.Name = crd.Spec.Names.Plural + "." + crd.Spec.Group
-		env.CRDs = append(env.CRDs, crd)
+	if !options.isExternal {
+		env.CRDs = append(env.CRDs, standInProvider()...)
 	}
+	env.WebhookInstallOptions.IgnoreSchemeConvertible = options.converts
 	// A start that fails halfway leaves the servers running.
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })
 	cfg, err := env.Start()
 	require.NoError(t, err)
 	cfg.QPS = -1
 	m := &memory{answers: map[string]map[string]answer{}, writes: map[string]int{}}
-	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper {
-		m.RoundTripper = rt
-		return m
-	})
+	if !options.isExternal {
+		cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper {
+			m.RoundTripper = rt
+			return m
+		})
+	}
 
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
@@ -105,8 +119,25 @@ func startPlane(t *testing.T) *plane {
 	}
 	p.client, err = client.New(cfg, client.Options{Scheme: scheme})
 	require.NoError(t, err)
+	p.kubeconfig = filepath.Join(t.TempDir(), "kubeconfig")
+	require.NoError(t, os.WriteFile(p.kubeconfig, env.KubeConfig, 0o600))
+	if options.converts {
+		conversion.SetAPIVersionGetter(p.contractVersion)
+		controlplaneconversion.SetAPIVersionGetter(p.contractVersion)
+	}
 	p.startManager(t, cfg, env.WebhookInstallOptions)
 	return p
+}
+
+// contractVersion returns the apiVersion that a conversion to v1beta1 writes into a reference. As in Cluster API's
+// managers, it is the last version in the CRD's label for the newest contract.
+func (p *plane) contractVersion(ctx context.Context, kind schema.GroupKind) (string, error) {
+	var crd apiextensionsv1.CustomResourceDefinition
+	if err := p.client.Get(ctx, client.ObjectKey{Name: capicontract.CalculateCRDName(kind.Group, kind.Kind)}, &crd); err != nil {
+		return "", err
+	}
+	versions := strings.Split(cmp.Or(crd.Labels["cluster.x-k8s.io/v1beta2"], crd.Labels["cluster.x-k8s.io/v1beta1"]), "_")
+	return kind.Group + "/" + versions[len(versions)-1], nil
 }
 
 // startManager runs the webhooks. The reconcilers are only set up.
@@ -115,6 +146,7 @@ func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.Webho
 	ctx, cancel := context.WithCancel(context.Background())
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme: p.client.Scheme(), Metrics: server.Options{BindAddress: "0"},
+		Controller:    config.Controller{SkipNameValidation: new(true)}, // Each plane has the same controllers.
 		WebhookServer: webhook.NewServer(webhook.Options{Host: hooks.LocalServingHost, Port: hooks.LocalServingPort, CertDir: hooks.LocalServingCertDir}),
 	})
 	require.NoError(t, err)
@@ -123,6 +155,7 @@ func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.Webho
 		&admission.Cluster{Client: p.client, ClusterCacheReader: p.workloads},
 		&admission.ClusterClass{Client: mgr.GetClient()}, // lists by an index
 		&admission.Machine{}, &admission.MachineSet{}, &admission.MachineDeployment{}, &admission.MachineHealthCheck{}, &admission.MachinePool{},
+		&admission.MachineDrainRule{},
 		&controlplaneadmission.KubeadmControlPlane{}, &controlplaneadmission.KubeadmControlPlaneTemplate{},
 		&bootstrapadmission.KubeadmConfig{}, &bootstrapadmission.KubeadmConfigTemplate{},
 	} {
@@ -160,13 +193,24 @@ func contractCRDs(t *testing.T, dir string) []*apiextensionsv1.CustomResourceDef
 		if strings.HasPrefix(filepath.Base(file), "addons") || strings.HasPrefix(filepath.Base(file), "ipam") {
 			continue
 		}
-		crd.Labels = contract
+		crd.Labels = map[string]string{"cluster.x-k8s.io/v1beta1": "v1beta1", "cluster.x-k8s.io/v1beta2": "v1beta2"}
 		crds = append(crds, crd)
 	}
 	return crds
 }
 
 var contract = map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"}
+
+// standInProvider has the CRDs of the infrastructure and bootstrap providers that the tests play.
+func standInProvider() []*apiextensionsv1.CustomResourceDefinition {
+	crds := standIns("DockerCluster", "DockerClusterTemplate", "DockerMachine", "DockerMachineTemplate", "DockerMachinePool", "DockerHost")
+	for _, crd := range standIns("PlainConfig", "PlainConfigTemplate") {
+		crd.Spec.Group = bootstrapv1.GroupVersion.Group
+		crd.Name = crd.Spec.Names.Plural + "." + crd.Spec.Group
+		crds = append(crds, crd)
+	}
+	return crds
+}
 
 // standIns are kinds of an infrastructure provider that take every field.
 func standIns(kinds ...string) []*apiextensionsv1.CustomResourceDefinition {
