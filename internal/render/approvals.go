@@ -186,8 +186,7 @@ func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 	}
 	objects := g.store.File(t, name).Objects
 	return len(objects) > 0 && !slices.ContainsFunc(objects, func(o *model.Object) bool {
-		_, ok := o.Label(manifest.ApprovalLabel)
-		return !ok || o.GroupKind() != manifest.ConfigMap
+		return !manifest.IsApproval(o) || o.GroupKind() != manifest.ConfigMap
 	})
 }
 

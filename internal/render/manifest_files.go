@@ -56,7 +56,7 @@ func (g *Graph) Manifests(name string) *manifest.File {
 func (g *Graph) Approvals() []*model.Object {
 	undelivered := lists.FlatMap(g.discovered, (*node).objects)
 	return lists.FilterMap(append(undelivered, g.approvalsInCharts()...), func(o *Object) (*model.Object, bool) {
-		if _, isApproval := o.Label(manifest.ApprovalLabel); !isApproval {
+		if !manifest.IsApproval(o.Object) {
 			return nil, false
 		}
 		withDisplayPaths := o.Relabel(g.positionFile)

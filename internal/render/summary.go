@@ -200,10 +200,9 @@ func (o *Object) hasUnknownName() bool {
 // mattersOnlyByName reports whether rules and units can find an object only by its name. Approvals,
 // Argo CD's cluster Secrets and the like are found by their labels or content, which a summary lacks.
 func mattersOnlyByName(o *model.Object) bool {
-	_, isApproval := o.Label(manifest.ApprovalLabel)
 	gk := o.GroupKind()
 	switch {
-	case isApproval, IsClusterSecret(o), kinds.IsNodeConfig(o):
+	case manifest.IsApproval(o), IsClusterSecret(o), kinds.IsNodeConfig(o):
 		return false
 	case kinds.MachineRelated(o), install.InstallsController(o):
 		return false

@@ -97,10 +97,7 @@ func versionDependentGap(s *render.Source, files []selectedFile) (gap render.Gap
 
 // withoutApprovals leaves out approvals, so that writing one does not change the gap that it approves.
 func withoutApprovals(objects []*model.Object) []*model.Object {
-	return lists.Filter(objects, func(o *model.Object) bool {
-		_, isApproval := o.Label(manifest.ApprovalLabel)
-		return !isApproval
-	})
+	return lists.Filter(objects, func(o *model.Object) bool { return !manifest.IsApproval(o) })
 }
 
 // definitionIndex has the places that define each name. Its keys lack the namespace, which a manifest may omit.

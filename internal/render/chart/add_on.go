@@ -62,14 +62,13 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 // mattersWithoutReference reports whether an object may affect machines although nothing names it.
 func mattersWithoutReference(o *model.Object) bool {
 	gk := o.GroupKind()
-	_, isApproval := o.Label(manifest.ApprovalLabel)
 	switch {
 	case gk == manifest.CRD:
 		return kinds.IsMachineAPIGroup(o.Find("spec", "group").Text())
 	case kinds.RoleOf(gk) != kinds.Unrelated, kinds.IsHost(gk), manifest.ContentOf(gk).Has(fluxOrArgoObjects):
 		return true
 	}
-	return isApproval || kinds.MachineRelated(o) || kinds.IsNodeConfig(o) || install.InstallsController(o) || render.IsClusterSecret(o)
+	return manifest.IsApproval(o) || kinds.MachineRelated(o) || kinds.IsNodeConfig(o) || install.InstallsController(o) || render.IsClusterSecret(o)
 }
 
 // renderAsAddOn fills in out, and reports true, if a release has hidden inputs and is an add-on.

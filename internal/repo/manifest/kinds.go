@@ -43,6 +43,13 @@ var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
 const ApprovalLabel = "rollout-pin.dev/approval"
 
+// IsApproval reports whether an object has the label of approvals. Whatever leaves approvals out of a
+// digest must agree on this, or writing an approval would change the digest that it approves.
+func IsApproval(o *model.Object) bool {
+	_, labelled := o.Label(ApprovalLabel)
+	return labelled
+}
+
 // unitKinds define units: sets of objects that a controller renders and applies as a whole. Only the
 // first six can be rendered here.
 var unitKinds = []model.GroupKind{

@@ -28,8 +28,7 @@ var Kind = model.GroupKind{Kind: "ConfigMap"}
 
 // IsManifest reports whether an object holds approvals.
 func IsManifest(o *model.Object) bool {
-	_, labelled := o.Label(Label)
-	return labelled && o.GroupKind() == Kind
+	return manifest.IsApproval(o) && o.GroupKind() == Kind
 }
 
 // Decode reads the entries of a manifest. Unknown fields are errors: a misspelt "until" would approve for ever.
