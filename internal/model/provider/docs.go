@@ -117,18 +117,9 @@ func writeImageDocs(b *bytes.Buffer) {
 	}
 }
 
-// writeDocs writes the provider's sources, and a section for each kind. heading is the mark of those
-// sections, such as "##".
+// writeDocs writes a section for each kind, and one for the provider's sources. heading is the mark of
+// those sections, such as "##".
 func (p *Provider) writeDocs(b *bytes.Buffer, heading string) {
-	for _, s := range p.Sources {
-		fmt.Fprintf(b, "\nThe tables are based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
-		if len(s.Compared) > 0 {
-			fmt.Fprintf(b, "The refusals of these kinds were compared with the running admission code of that revision: %s.\n", strings.Join(s.Compared, ", "))
-		}
-		if len(s.ComparedEffects) > 0 {
-			fmt.Fprintf(b, "The replacements of these kinds were compared with the running code of that revision: %s.\n", strings.Join(s.ComparedEffects, ", "))
-		}
-	}
 	if p.Since != "" {
 		fmt.Fprintf(b, "\nThe tables apply to the API version %s and later.\n", p.Since)
 	}
@@ -151,6 +142,22 @@ func (p *Provider) writeDocs(b *bytes.Buffer, heading string) {
 	}
 	for _, config := range p.Arguments {
 		config.writeDocs(b)
+	}
+	if len(p.Sources) > 0 {
+		p.writeSourceDocs(b, heading)
+	}
+}
+
+func (p *Provider) writeSourceDocs(b *bytes.Buffer, heading string) {
+	fmt.Fprintf(b, "\n%s Sources\n", heading)
+	for _, s := range p.Sources {
+		fmt.Fprintf(b, "\nThe tables are based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
+		if len(s.Compared) > 0 {
+			fmt.Fprintf(b, "The refusals of these kinds were compared with the running admission code of that revision: %s.\n", strings.Join(s.Compared, ", "))
+		}
+		if len(s.ComparedEffects) > 0 {
+			fmt.Fprintf(b, "The replacements of these kinds were compared with the running code of that revision: %s.\n", strings.Join(s.ComparedEffects, ", "))
+		}
 	}
 }
 
@@ -213,21 +220,21 @@ func (k *Kind) tableRows() []string {
 		addRow("Accepted", "An edit is accepted "+c.Message+".", c.Field)
 	}
 	for _, c := range k.RefusalChecks {
-		addRow("Refused", c.Message, c.Field)
+		addRow("Refused", sentenceOf(c.Message), c.Field)
 	}
 	for _, c := range k.DoubtChecks {
-		addRow("May be refused", c.Message, c.Field)
+		addRow("May be refused", sentenceOf(c.Message), c.Field)
 	}
 	if len(k.KeepsEmptyLists) > 0 {
 		note := "This row applies only if you add an empty list in " + k.Versions[len(k.Versions)-1] + ". The provider may then replace the machines without end."
 		addRow(effectTitles[Unknown], note, k.KeepsEmptyLists...)
 	}
 	for _, r := range k.Effects {
-		title := effectTitles[r.Effect]
 		if r.IgnoredUntil != "" {
-			title = "Ignored"
+			addRow("Ignored", sentenceOf(r.Note), r.Fields...)
+			continue
 		}
-		addRow(title, r.Note, r.Fields...)
+		addRow(effectTitles[r.Effect], r.Note, r.Fields...)
 	}
 	addRow("Reaches MachinePools", "", k.ReachesPools...)
 	addRow("No rollout", "", k.Harmless...)
@@ -254,6 +261,21 @@ func (k *Kind) tableRows() []string {
 		}
 	}
 	return rows
+}
+
+// sentenceOf makes a sentence of a message that reports print after the name of a field. The message
+// is a clause, as in "the IP family cannot change", or lacks its subject, as in "cannot be disabled".
+func sentenceOf(message string) string {
+	firstWord, rest, _ := strings.Cut(message, " ")
+	switch {
+	case firstWord == "the", firstWord == "a", firstWord == "an":
+		return strings.ToUpper(message[:1]) + message[1:] + "."
+	case firstWord == "it", firstWord == "field":
+		return "The field " + rest + "."
+	case strings.HasPrefix(message, "cannot change the "):
+		return "An edit " + message + "."
+	}
+	return "The field " + message + "."
 }
 
 // codeSpans formats items as Markdown code, without the "?" that marks optional fields.

@@ -107,7 +107,10 @@ kinds:
     ignoredUntil: rollout
     note: the AWS provider ignores the edit until another edit creates a new launch template version
   - effect: none
-    fields: [minSize, maxSize, defaultCoolDown, defaultInstanceWarmup, refreshPreferences, suspendProcesses,
+    fields: [suspendProcesses]
+    note: Removing the field can start replacements that were on hold.
+  - effect: none
+    fields: [minSize, maxSize, defaultCoolDown, defaultInstanceWarmup, refreshPreferences,
       capacityRebalance, mixedInstancesPolicy, lifecycleHooks, ignition, Cluster]
   manual:
   - field: refreshPreferences.disable
