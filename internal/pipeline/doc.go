@@ -17,5 +17,5 @@
 // restoring a file. The cluster still has the unit's last successful build, so the repair is compared with
 // that commit instead of the base. The unit's children kept syncing, and are compared with the base.
 //
-// README.md describes values files, repairs, and unchanged remote sources.
+// README.md describes values files, omitted fields, and unchanged remote sources.
 package pipeline

@@ -56,7 +56,7 @@ func (c *Comparison) assignTargets() {
 	}
 }
 
-// environmentRules each list folders that are environments. internal/pipeline/README.md summarises them.
+// environmentRules each list folders that are environments. docs/limits/repositories.md summarises them.
 var environmentRules = []func(head, base *layout) []string{
 	foldersWithOwnFlux,
 	foldersWithSameNames,

@@ -21,12 +21,13 @@ func TestIndexListsEveryPage(t *testing.T) {
 		if filepath.Base(page) == "README.md" {
 			continue
 		}
-		link := strings.TrimPrefix(page, "docs/") + ")"
+		link := strings.TrimPrefix(page, "docs/")
 		if parent, found := parentOf(page); found {
-			assert.Contains(t, fixture.Read(t, filepath.Join(top, parent)), link, "%s must link to %s", parent, page)
+			pageOrSection := regexp.MustCompile(regexp.QuoteMeta(link) + `[)#]`)
+			assert.True(t, pageOrSection.MatchString(fixture.Read(t, filepath.Join(top, parent))), "%s must link to %s", parent, page)
 			continue
 		}
-		row := regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(` + regexp.QuoteMeta(link))
+		row := regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(` + regexp.QuoteMeta(link) + `\)`)
 		assert.True(t, row.MatchString(index), "add a row for %s to docs/README.md", page)
 	}
 }
@@ -34,7 +35,7 @@ func TestIndexListsEveryPage(t *testing.T) {
 // parentOf returns the page that leads to a page which the index does not list.
 func parentOf(page string) (parent string, found bool) {
 	switch folder := path.Dir(page); {
-	case folder == "docs/reference", folder == "docs/providers":
+	case folder == "docs/reference", folder == "docs/providers", folder == "docs/limits":
 		return folder + ".md", true
 	case page == "docs/older-releases.md":
 		return "docs/upgrading.md", true
@@ -69,6 +70,24 @@ func TestLinksOfDocs(t *testing.T) {
 	}
 }
 
+// The site's search does not find the README of a package, so text for users must not be there.
+func TestPagesForUsersLinkToNoPackage(t *testing.T) {
+	packageReadme := regexp.MustCompile(`^(internal|plugin)/(.*/)?README\.md$`)
+	allowedSections := []string{"add-a-provider", "add-an-advisory", "time-left"}
+
+	for _, page := range manualPages(t) {
+		if page == "docs/architecture.md" {
+			continue
+		}
+		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, page)), -1) {
+			target := path.Join(path.Dir(page), link[1])
+			if !strings.Contains(target, "/testdata/") && !slices.Contains(allowedSections, link[2]) {
+				assert.NotRegexp(t, packageReadme, target, "%s: move the linked text below docs", page)
+			}
+		}
+	}
+}
+
 // headingAnchors lists the anchors that GitHub gives to the headings of a page.
 func headingAnchors(text string) []string {
 	var anchors []string
@@ -78,10 +97,10 @@ func headingAnchors(text string) []string {
 	return anchors
 }
 
-// contributorPages lists CONTRIBUTING.md, and the READMEs beside the code to which it or limits.md leads.
+// contributorPages lists CONTRIBUTING.md, and the READMEs beside the code to which it leads.
 func contributorPages(t *testing.T) []string {
 	t.Helper()
-	pages := []string{"CONTRIBUTING.md", "docs/limits.md"}
+	pages := []string{"CONTRIBUTING.md"}
 	for i := 0; i < len(pages); i++ {
 		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, pages[i])), -1) {
 			page := filepath.Join(filepath.Dir(pages[i]), link[1])

@@ -17,7 +17,7 @@ const top = "../../.."
 func manualPages(t *testing.T) []string {
 	t.Helper()
 	pages := []string{"README.md"}
-	for _, pattern := range []string{"docs/*.md", "docs/guides/*.md", "docs/tutorials/*.md", "docs/reference/*.md", "docs/providers/*.md"} {
+	for _, pattern := range []string{"docs/*.md", "docs/guides/*.md", "docs/tutorials/*.md", "docs/reference/*.md", "docs/providers/*.md", "docs/limits/*.md"} {
 		files, err := filepath.Glob(filepath.Join(top, pattern))
 		require.NoError(t, err)
 		require.NotEmpty(t, files, pattern)

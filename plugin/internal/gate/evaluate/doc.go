@@ -93,5 +93,5 @@
 //     Each tells it which values count as equal.
 //   - Pools of all kinds share one type, verdict.Pool. After the rules, only its method Revise changes an answer.
 //
-// README.md describes which edits pass the gate.
+// README.md describes what is machine-related, and which edits of unrendered units pass the gate.
 package evaluate
