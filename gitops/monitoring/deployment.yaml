@@ -18,7 +18,6 @@ spec:
       automountServiceAccountToken: true
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65534
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: exporter

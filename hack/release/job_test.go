@@ -73,17 +73,25 @@ spec:
 `, kind, plural, group, version)
 }
 
+// startAPIServer runs the kube-apiserver and etcd of a folder until the test ends.
+func startAPIServer(t *testing.T, programs string) *envtest.Environment {
+	t.Helper()
+	log.SetLogger(logr.Discard())
+	env := &envtest.Environment{BinaryAssetsDirectory: programs, ControlPlaneStartTimeout: 5 * time.Minute, ControlPlaneStopTimeout: time.Minute}
+	env.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
+	_, err := env.Start()
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, env.Stop()) })
+	return env
+}
+
 // TestImageRunsAsTheJob gives the container what a kubelet would on OpenShift: the Job's
 // command, a read-only root, a user that the image does not know, and a ServiceAccount.
 func TestImageRunsAsTheJob(t *testing.T) {
 	program := tool(t, "kube", "KUBEBUILDER_ASSETS", "kubectl")
 	dir, run := loadImage(t)
-	log.SetLogger(logr.Discard())
-	env := &envtest.Environment{BinaryAssetsDirectory: filepath.Dir(program), ControlPlaneStartTimeout: 5 * time.Minute, ControlPlaneStopTimeout: time.Minute}
-	env.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
-	config, err := env.Start()
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, env.Stop()) })
+	env := startAPIServer(t, filepath.Dir(program))
+	config := env.Config
 	write := func(name, content string) string {
 		name = filepath.Join(dir, name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))

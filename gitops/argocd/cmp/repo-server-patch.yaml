@@ -17,10 +17,12 @@ spec:
         command: [/var/run/argocd/argocd-cmp-server]
         securityContext:
           runAsNonRoot: true
+          # The user of Argo CD's image. On OpenShift, remove runAsUser.
           runAsUser: 999
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL]}
+          seccompProfile: {type: RuntimeDefault}
         volumeMounts:
         - {name: var-files, mountPath: /var/run/argocd}
         - {name: plugins, mountPath: /home/argocd/cmp-server/plugins}

@@ -18,6 +18,7 @@ spec:
       restartPolicy: Never
       securityContext:
         runAsNonRoot: true
+        # The image of kubectl may run as root. On OpenShift, remove runAsUser.
         runAsUser: 65534
         seccompProfile: {type: RuntimeDefault}
       initContainers:
