@@ -66,3 +66,6 @@ jobs:
     - name: Name this repository in the template
       run: sed "s|[$]REPOSITORY|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" krew/rollout-pin.yaml.tmpl >.krew.yaml
     - uses: rajatjindal/krew-release-bot@c970b8a8f6dbc2f2285a26e3ae160903b87002c3 # v0.0.51
+      env:
+        # Without it, the bot shares GitHub's low rate limit with everybody on the runner's address.
+        GITHUB_TOKEN: ${{ github.token }}
