@@ -1,6 +1,7 @@
 # Two commands matter to a newcomer:
 #   make demo   builds the plugin and runs each kind of check on examples/
 #   make test   runs every test that needs only Go
+# `make help` prints the first sentence of the comment above each target, in the groups that ##@ begins.
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 # Keep these equal to hack/env.sh, so that shared packages compile once.
@@ -15,21 +16,30 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo help test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
+##@ Build and install
+
+# Builds the plugin, and runs each check on the samples in examples.
 demo: build
 	@hack/demo.sh $(BIN)
 
+# Lists the targets.
+help:
+	@awk -f hack/help.awk Makefile
+
+# Builds the plugin into bin.
 build:
 	@echo "Building $(BIN). The first build compiles the Kubernetes, Cluster API and Helm libraries and takes several minutes." >&2
 	@go build -ldflags="-s $(STAMPS)" -o $(BIN) ./cmd/kubectl-rollout_pin
 
+# Copies the plugin into Go's bin folder.
 install: build
 	mkdir -p "$(GOBIN)" && install $(BIN) "$(GOBIN)/"
 	@if [ -n "$$(hack/origin.sh)" ] && [ -z "$$(git branch -r --contains HEAD)" -o -n "$$(git status --porcelain -uno)" ]; then \
 		echo "note: a job from init --write builds this commit from the origin, so commit and push your changes." >&2; fi
 
-# The same binary, as a plugin of the user's Krew.
+# Installs the plugin with the user's Krew.
 krew-install:
 	@hack/krew-install.sh $(BIN)
 
@@ -40,7 +50,9 @@ image:
 	@[ -n "$${IMAGE:-}" ] || { echo "error: name the image to push: make image IMAGE=REGISTRY/NAME:TAG" >&2; exit 2; }
 	@go run -C hack/release . -only '$(PLATFORM)' -push "$$IMAGE"
 
-# The inner loop: one package or one test, without the slow ones.
+##@ Test
+
+# One package or one test, without the slow ones.
 #   make test-unit PACKAGES=./plugin/internal/gate/evaluate RUN=TestObjectRules
 PACKAGES ?= ./...
 test-unit:
@@ -55,12 +67,12 @@ test-compile:
 test:
 	@hack/test.sh go
 
-# The other tests. Real kube-apiserver, etcd, kubectl, kustomize, Krew, Helm and Flux are
+# The tests with real components. Real kube-apiserver, etcd, kubectl, kustomize, Krew, Helm and Flux are
 # built once and kept in the user's cache folder.
 test-integration:
 	@hack/test.sh integration
 
-# The race detector needs a second build of every dependency, so it covers only the
+# The tests with the race detector. It needs a second build of every dependency, so it covers only the
 # concurrent reader and its data. Unoptimised, the generated Kubernetes code compiles faster.
 RACE ?= ./plugin/source/... ./internal/model
 test-race:
@@ -78,6 +90,9 @@ test-flux-latest:
 test-helm-controller: build
 	@hack/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
 
+##@ Search for bugs, and measure
+
+# Laws that every verdict must obey, on variants of the cases.
 # Reverts, exceptions, split commits, repeated names and other layouts, derived from every case that
 # compares two revisions, and random histories of 100 pull requests each. Also every case in a cluster.
 HISTORIES ?= 6
@@ -133,7 +148,7 @@ replay: build
 upstream:
 	@go run -C hack/upstream . -clones '$(abspath $(CLONES))'
 
-# Which changed conditions of the rules does no test notice? Another SEED draws others.
+# The changed conditions of the rules that no test notices. Another SEED draws others.
 # A change can make a test eat all memory.
 SAMPLE ?= 40
 RULES ?= ./checks/nodepool ./checks/topology ./checks/machinepool/flow ./checks/rollout/internal/...
@@ -155,12 +170,15 @@ bench:
 		cd hack/bench && go run . -out ../../docs/performance.md -rows '$(value ROWS)' -binary "$(CURDIR)/bin/bench/kubectl-rollout_pin" \
 		-kubeconform "$$conform/kubeconform" $(if $(value ROWS),-kustomize "$$kustomize/kustomize" -helm "$$helm/helm" -kube "$$kube")
 
-lint:
-	@hack/lint.sh
-
 # Prints what each hostile input costs.
 trust:
 	go test ./plugin/e2e/cli -run TestHostileInputs -count 1 -v
+
+##@ Maintain
+
+# Runs gofmt, golangci-lint and actionlint.
+lint:
+	@hack/lint.sh
 
 # Rule pages, the outputs in the manual, roles and whatever else is written by the program itself.
 generate:
@@ -179,6 +197,8 @@ docs:
 golden:
 	go test $$(go list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/e2e\/golden[] ]/ && !/e2e\/golden \[/ { print $$1 }') -skip '^TestIntegration' -update
 
+##@ Release
+
 # Everything that a release consists of, below dist/.
 release-snapshot:
 	cd hack/release && go run . -out ../../dist
@@ -188,5 +208,6 @@ reproducible:
 	cd hack/release && go run . -out ../../dist/first && go run . -out ../../dist/second
 	diff -r dist/first dist/second && echo "both builds are the same"
 
+# Removes bin and dist.
 clean:
 	rm -rf bin dist
