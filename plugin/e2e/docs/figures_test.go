@@ -94,6 +94,18 @@ func TestFiguresOfReadmeMatchAccuracy(t *testing.T) {
 	assertSaysf(t, readme, "%s without set-up", tableCells(t, page.text, "Without any set-up")[2])
 }
 
+func TestFigureOfReadmeForANewRepositoryMatchesAccuracy(t *testing.T) {
+	readme := fixture.Read(t, filepath.Join(top, "README.md"))
+	page := fixture.Read(t, filepath.Join(top, "docs", "accuracy.md"))
+
+	match := regexp.MustCompile(`job of (v\S+) blocked (\d+) of (\d+) commits`).FindStringSubmatch(page)
+	require.NotNil(t, match, "accuracy.md has no figure for a new repository")
+	release, blocked, all := match[1], firstInteger(t, match[2]), firstInteger(t, match[3])
+
+	assertSaysf(t, page, "of %d commits (%s)", all, boldPercent(blocked, all))
+	assertSaysf(t, readme, "job of %s blocked %s of %d commits", release, boldPercent(blocked, all), all)
+}
+
 func TestFiguresOfReadmeMatchPerformance(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	page := fixture.Read(t, filepath.Join(top, "docs", "performance.md"))
