@@ -15,7 +15,10 @@ REVISION = os.environ.get("DOCS_REVISION") or "main"
 
 RULE_INDEX = "rules/README.md"
 # Each of these pages links to all pages in the folder of the same name.
-FOLDER_INDEXES = ("reference.md", "providers.md")
+FOLDER_INDEXES = ("reference.md", "providers.md", "limits.md")
+RULE_PAGE = re.compile(r"rules/(?P<id>[\w-]+/(?P<name>[\w-]+))/")
+# The weight of a rule's page in the search. Other pages have 1.
+RULE_WEIGHT = 0.3
 PARENT_LINK = re.compile(r"\]\((\.\./[^)#]*)")
 INDEX_ROW = re.compile(r"\| \[(.+?)\]\(([^)#]+\.md)\)")
 # The line of install.md that the site replaces with the README's table.
@@ -137,8 +140,10 @@ def on_post_build(config):
     file = Path(config["site_dir"]) / "search" / "search_index.json"
     index = json.loads(file.read_text(encoding="utf-8"))
     index["docs"] = without_rule_examples(index["docs"])
+    demote_rule_pages(index["docs"])
     tag_flags(index["docs"], Path(config["docs_dir"]))
     file.write_text(json.dumps(index), encoding="utf-8")
+    enable_boosts(Path(config["site_dir"]))
 
 
 def without_rule_examples(entries):
@@ -152,6 +157,33 @@ def without_rule_examples(entries):
             entry["text"] = entry["text"].partition("An example that fails")[0]
         kept.append(entry)
     return kept
+
+
+def demote_rule_pages(entries):
+    """Keeps a common word such as "label" from finding the many short pages of the rules first.
+
+    The pages get a lower weight. A match in a title would still count a thousand times, so the id moves
+    from the indexed title to the text. In its place, rollout/not-allowed gets _rule_rollout_not_allowed_
+    and _rule_not_allowed_, which theme/main.html adds to a query for either name.
+    A result still shows the id, because it takes its title from the entry of the page's first heading.
+    """
+    for entry in entries:
+        page, _, anchor = entry["location"].partition("#")
+        if not (rule := RULE_PAGE.fullmatch(page)):
+            continue
+        entry["boost"] = RULE_WEIGHT
+        if not anchor:
+            names = (rule["id"], rule["name"])
+            entry["title"] = " ".join(f"_rule_{re.sub('[/-]', '_', name)}_" for name in names)
+            entry["text"] = f"{rule['id']} {entry['text']}"
+
+
+def enable_boosts(site):
+    """Lets the search of Debian's theme, version 8.2, pass an entry's boost on to its index."""
+    for file in (site / "assets" / "javascripts" / "workers").glob("search.*.js"):
+        script = file.read_text(encoding="utf-8")
+        script = re.sub(r"(for\(let (\w+) of \w+\)this\.add\(\2)\)", r"\1,{boost:\2.boost})", script)
+        file.write_text(script, encoding="utf-8")
 
 
 def tag_flags(entries, docs):
