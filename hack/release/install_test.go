@@ -66,8 +66,9 @@ func TestManualInstallsWithKrew(t *testing.T) {
 	uninstall := commandOfManual(t, "Krew \\| `(.*)`")
 	u := newReader(t)
 	require.NoError(t, os.Symlink(tool(t, "krew", "ROLLOUT_PIN_KREW", "krew"), filepath.Join(u.bin, "kubectl-krew")))
-	// Without an index, Krew would download the public one.
-	u.must("git init -q ~/.krew/index/default")
+	// Krew clones its default index even to install from a URL, so it gets an empty local one.
+	u.must("git init -q index && git -C index -c user.name=t -c user.email=t@example.com commit -q --allow-empty -m empty")
+	u.Env = append(u.Env, "KREW_DEFAULT_INDEX_URI=file://"+filepath.Join(u.Dir, "index"))
 
 	for _, command := range []string{install, byTag(install)} {
 		u.must(command)
