@@ -23,7 +23,8 @@
 //   - Git revision or manifests: is removed.
 //   - Live or dumped object with a last-applied annotation or managedFields: is removed if an earlier
 //     apply set it, and stays if a controller or "kubectl edit" did. Flux also removes what kubectl
-//     set.
+//     set. If the record is of another API version that names fields differently, a field stays only if
+//     another manager owns it.
 //   - Live or dumped object with neither: counts as removed from the spec, but never causes a schema
 //     error. HyperShift annotations stay.
 //
