@@ -149,7 +149,7 @@ spec:
 	run := func(t *testing.T, caseName string) program.Result {
 		tr := firstTrial(t, caseName, readChange)
 		tr.held = append(tr.held, instances...)
-		c := load(t, fakeServer, tr).withoutWebhook("/namespaces/.*/aws")
+		c := load(t, fakeServer, tr).withoutWebhook("/namespaces/fleet/aws")
 		result, _ := c.run(t, role(t, shippedRoles, "rbac/check.yaml"), gate(append(tr.flags, "-o", "json"), "live")...)
 		return result
 	}
