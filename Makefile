@@ -197,6 +197,10 @@ docs:
 golden:
 	go test $$(go list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/e2e\/golden[] ]/ && !/e2e\/golden \[/ { print $$1 }') -skip '^TestIntegration' -update
 
+# Removes bin and dist.
+clean:
+	rm -rf bin dist
+
 ##@ Release
 
 # Everything that a release consists of, below dist/.
@@ -207,7 +211,3 @@ release-snapshot:
 reproducible:
 	cd hack/release && go run . -out ../../dist/first && go run . -out ../../dist/second
 	diff -r dist/first dist/second && echo "both builds are the same"
-
-# Removes bin and dist.
-clean:
-	rm -rf bin dist
