@@ -14,7 +14,7 @@ import (
 var keepOpen = flag.String("keep-open", "", "write the server's kubeconfig to this file, and run until interrupted")
 
 // TestManagementCluster is `make management-cluster`: an API server with Cluster API's CRDs and webhooks, to which
-// other programs can add providers and apply their templates. No controller runs in it.
+// other programs can add providers and apply their templates. Only the controller of ClusterClasses runs.
 func TestManagementCluster(t *testing.T) {
 	p := startPlane(t, planeOptions{converts: true, isExternal: true})
 

@@ -29,6 +29,7 @@ import (
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
 	controlplaneadmission "sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/admission"
 	controlplaneconversion "sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/conversion"
+	"sigs.k8s.io/cluster-api/core/reconcilers/clusterclass"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
 	"sigs.k8s.io/cluster-api/core/webhooks/conversion"
 	"sigs.k8s.io/cluster-api/feature"
@@ -39,6 +40,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -125,7 +127,7 @@ func startPlane(t *testing.T, options planeOptions) *plane {
 		conversion.SetAPIVersionGetter(p.contractVersion)
 		controlplaneconversion.SetAPIVersionGetter(p.contractVersion)
 	}
-	p.startManager(t, cfg, env.WebhookInstallOptions)
+	p.startManager(t, cfg, env.WebhookInstallOptions, options)
 	return p
 }
 
@@ -140,8 +142,8 @@ func (p *plane) contractVersion(ctx context.Context, kind schema.GroupKind) (str
 	return kind.Group + "/" + versions[len(versions)-1], nil
 }
 
-// startManager runs the webhooks. The reconcilers are only set up.
-func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.WebhookInstallOptions) {
+// startManager runs the webhooks. The reconcilers are only set up, so that tests can call them in turn.
+func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.WebhookInstallOptions, options planeOptions) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
@@ -151,8 +153,14 @@ func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.Webho
 	})
 	require.NoError(t, err)
 	require.NoError(t, index.AddDefaultIndexes(ctx, mgr))
+	classReader := p.client
+	if options.isExternal {
+		// The webhook of a Cluster waits for the status of its class, so that controller runs by itself.
+		classReader = mgr.GetClient()
+		require.NoError(t, (&clusterclass.Reconciler{Client: mgr.GetClient()}).SetupWithManager(ctx, mgr, controller.Options{}))
+	}
 	for _, hook := range []interface{ SetupWebhookWithManager(ctrl.Manager) error }{
-		&admission.Cluster{Client: p.client, ClusterCacheReader: p.workloads},
+		&admission.Cluster{Client: classReader, ClusterCacheReader: p.workloads},
 		&admission.ClusterClass{Client: mgr.GetClient()}, // lists by an index
 		&admission.Machine{}, &admission.MachineSet{}, &admission.MachineDeployment{}, &admission.MachineHealthCheck{}, &admission.MachinePool{},
 		&admission.MachineDrainRule{},
