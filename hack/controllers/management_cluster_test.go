@@ -28,6 +28,16 @@ spec:
 	require.Equal(t, "controlplane.cluster.x-k8s.io", string(group), "the webhook converts the reference")
 	p.kubectl(t, nil, "delete", "clusters.cluster.x-k8s.io", "probe", "--wait=false")
 
+	p.kubectl(t, []byte(`
+apiVersion: cluster.x-k8s.io/v1beta1
+kind: ClusterClass
+metadata: {name: probe}
+spec:
+  infrastructure: {ref: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: ProbeClusterTemplate, name: probe}}
+  controlPlane: {ref: {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlaneTemplate, name: probe}}`), "create", "--validate=false", "-f", "-")
+	p.kubectl(t, nil, "wait", "--for=condition=Paused=False", "--timeout=5m", "clusterclass/probe") // Its controller runs.
+	p.kubectl(t, nil, "delete", "clusterclass", "probe")
+
 	if *keepOpen == "" {
 		return
 	}
