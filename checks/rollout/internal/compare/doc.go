@@ -16,6 +16,7 @@
 //	affected_pools.go, other_pools.go             pools that are only in the base
 //	admission*.go, admitted.go                    what the API server refuses
 //	*_class.go, unknown_*.go, unsupported.go      input that cannot be fully evaluated
+//	dropped_fields.go                             fields that only older releases compare
 //	pruned.go, gone.go, dangling.go               deleted objects, and references to them
 //	paused.go, under_way.go, preflight.go         rollouts that wait, or have already begun
 //	versions.go, skew.go, planned_upgrade.go      Kubernetes versions

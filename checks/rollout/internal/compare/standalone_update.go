@@ -26,6 +26,7 @@ func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
 			result.machines = nil // The risk is to all machines, and not only to the outdated ones.
 			return result.inDoubt(note)
 		}
+		return m.withDroppedFields(result, p, change)
 	}
 	return result
 }

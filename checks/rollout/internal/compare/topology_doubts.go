@@ -12,13 +12,16 @@ import (
 // that result into "unknown" if it depends on something that the comparison cannot see.
 
 // doubtIfMayRollAnyway handles a pool that seems to keep its machines. They may still be replaced for a
-// field that only a newer Cluster API has, or by a health check that now matches healthy machines.
+// field that only a newer Cluster API has, or by a health check that now matches healthy machines. For a
+// field that only an older one compares, the answer is even "yes" if that release is installed.
 func (t *topology) doubtIfMayRollAnyway(result outcome, p *pool, before, after engine.Made) outcome {
 	if result.rolls == No {
 		if note, edited := t.unknownFieldNote(p, before, after); edited {
 			result = result.inDoubt(note)
 		} else if reason := generatedRemediationReason(before, after); reason != "" && !p.Hosted {
 			result = result.inDoubt(remediationNote(p.title(), reason))
+		} else {
+			result = t.withDroppedFields(result, p, before, after)
 		}
 	}
 	return result
