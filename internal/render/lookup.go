@@ -66,7 +66,7 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	if len(found.Delivered) == 1 && found.Delivered[0].GroupKind() == ref.GroupKind {
 		found.Object = found.Delivered[0]
 	}
-	if found.Object == nil || found.Object.Mentions(manifest.CiphertextPrefix) {
+	if r.Graph.Live != nil && (found.Object == nil || UsesDecryptedCopy(found.Object.Object, r.liveObjectOrNil)) {
 		r.lookUpInCluster(ref, &found)
 	}
 	for _, o := range found.Delivered {
@@ -83,11 +83,13 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	return found
 }
 
+func (r *Recipe) liveObjectOrNil(ref model.Reference) *model.Object {
+	o, _ := r.Graph.Live.Get(ref) // The unit is then rendered with hidden values, as it is in CI.
+	return o
+}
+
 // lookUpInCluster fills in found from the live cluster, which only a preflight has.
 func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
-	if r.Graph.Live == nil {
-		return
-	}
 	o, err := r.Graph.Live.Get(ref)
 	switch {
 	case o != nil:

@@ -40,7 +40,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 	}
 
 	plan.secrets = lists.FilterMap(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
-		secret, _ := sources.get(ref) // If the render needs the Secret, it reports the error.
+		secret := sources.getOrNil(ref)
 		return secret, secret != nil
 	})
 	plan.NotEvaluated = r.notEvaluated(units, desired, r.read.ignoringErrors(ctx))
@@ -87,10 +87,10 @@ func (s *liveSources) differsFromLive(ref model.Reference, desired *model.Snapsh
 	if !isInRevision {
 		return false
 	}
-	if ref.GroupKind == manifest.Secret && next.Mentions(manifest.CiphertextPrefix) {
+	if ref.GroupKind == manifest.Secret && render.UsesDecryptedCopy(next, s.getOrNil) {
 		return false // The Job cannot decrypt the Secret, so the render used the live one.
 	}
-	current, _ := s.get(ref)
+	current := s.getOrNil(ref)
 	return current == nil || !apply.SameFluxInput(next, current)
 }
 

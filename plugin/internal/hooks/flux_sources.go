@@ -61,6 +61,12 @@ func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
 	})
 }
 
+// getOrNil returns nil for an object that cannot be read. If the render needs the object, it reports the error.
+func (s *liveSources) getOrNil(ref model.Reference) *model.Object {
+	object, _ := s.get(ref)
+	return object
+}
+
 // sourceIfUpToDate returns a live source if Flux has reconciled it with the given spec, or else nil.
 func (s *liveSources) sourceIfUpToDate(ref model.Reference, spec model.Value) (*model.Object, error) {
 	live, err := s.get(ref)

@@ -48,7 +48,7 @@ func (r *Reconciliation) notEvaluated(units []*render.Unit, desired *model.Snaps
 		}
 
 		for _, ref := range valuesFromRefs(def) {
-			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && next.Mentions(manifest.CiphertextPrefix) {
+			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && render.UsesDecryptedCopy(next, live) {
 				notes = append(notes, model.NotEvaluated{
 					ID:      evidence.SecretValue,
 					Because: describeRef(ref) + " is encrypted, so " + u.String() + " was rendered with the values that are in the cluster now",
