@@ -1,6 +1,7 @@
 package check
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -35,6 +36,21 @@ func TestAFluxJobNamesTheLimitsThatItLacks(t *testing.T) {
 	assert.Zero(t, older.Code, older.Stdout)
 	assert.Contains(t, older.Stdout, "Warning: the Job does not enforce the setting maxMachines")
 	assert.NotContains(t, scene.run(t, "flux", "pools", "--max-machines=2").Stdout, "maxMachines")
+}
+
+// A refused read needs another role, which no flag of the Job can give it.
+func TestARefusedReadIsNoReasonToAdviseAFlagOfTheJob(t *testing.T) {
+	scene := newHookScene(t, hookPool, hookTemplate)
+	scene.faults.Store("/apis/infrastructure.cluster.x-k8s.io/v1beta1/namespaces/prod/dockermachinetemplates/web", replying(http.StatusForbidden, ""))
+
+	for _, tool := range []string{"flux", "argocd"} {
+		t.Run(tool, func(t *testing.T) {
+			got := scene.run(t, tool, "pools")
+			assert.Equal(t, 1, got.Code, got.Stdout+got.Stderr)
+			assert.Contains(t, got.Stdout, "dockermachinetemplates")
+			assert.NotContains(t, got.Stdout, "To give this Job a flag")
+		})
+	}
 }
 
 func TestEncryptedValuesAreInTheJSONReportOfAFluxJob(t *testing.T) {
