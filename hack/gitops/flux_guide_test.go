@@ -14,15 +14,17 @@ func TestFluxGuide(t *testing.T) {
 
 	// The repository before the preflight is installed.
 	f.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
-	f.write(t, "root/clusters.yaml", kustomization("clusters", "prune: true", "targetNamespace: clusters"))
+	f.write(t, "root/clusters.yaml", guideKustomization())
 	f.write(t, "root/root.yaml", kustomization("root", "prune: true"))
 	f.shell(t, "kubectl apply --server-side -f root/root.yaml")
 	g.requireApplied(t)
 
 	user := &newUser{repo: f.repo}
+	var printedManifest string
 	user.edit = func(t *testing.T, yaml string) {
 		fields := strings.TrimPrefix(strings.ReplaceAll(yaml, "\n     ", "\n"), "     spec:\n  ")
-		f.write(t, "root/clusters.yaml", kustomization("clusters", "prune: true", "targetNamespace: clusters", fields))
+		printedManifest = guideKustomization(fields)
+		f.write(t, "root/clusters.yaml", printedManifest)
 	}
 	user.push = func(t *testing.T) {
 		commit := f.commit(t)
@@ -37,5 +39,9 @@ func TestFluxGuide(t *testing.T) {
 	f.write(t, "clusters/web.yaml", pool("web", unapprovedVersion, "1"))
 	g.requireBlocked(t, "web", unapprovedVersion)
 	require.Equal(t, approvedVersion+" 1", f.livePool(t, "web"))
-	user.requireAtMost(t, 8)
+	user.requireAtMost(t, 10)
+
+	f.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
+	g.requireApplied(t)
+	f.testRemoval(t, printedManifest)
 }

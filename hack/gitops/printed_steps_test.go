@@ -78,6 +78,10 @@ func (u *newUser) follow(t *testing.T, instructions string) {
 		case strings.Contains(paragraph, "preflight doctor"):
 			// It exits with 3, because the servers of this test have no Services for it to examine.
 			u.run(t, strings.TrimSpace(paragraph)+" || test $? = 3")
+		case strings.Contains(paragraph, "kubectl logs"):
+			// The kubelet of this test serves no logs, so the command only has to name a Job that exists.
+			u.run(t, strings.Replace(strings.TrimSpace(paragraph), "kubectl logs", "kubectl get", 1))
+			require.Regexp(t, `^PASSED: (?s:.*)does not wait for this result`, u.kubelet.lastLog())
 		case shellCommand.MatchString(paragraph):
 			for command := range strings.SplitSeq(paragraph, "\n") {
 				u.run(t, strings.TrimSpace(command))

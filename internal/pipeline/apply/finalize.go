@@ -14,7 +14,7 @@ import (
 func isDeletedWithUnit(u *target.Unit, o *model.Object) bool {
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
-		return prunesOnDeletion(u) && !fluxKeeps(o)
+		return !setsSuspend(u) && prunesOnDeletion(u.Definition.Find("spec")) && !fluxKeeps(o)
 	case manifest.HelmRelease:
 		return !setsSuspend(u) && !helmKeepsOnUninstall(o) && !isInCRDFolder(o)
 	case manifest.FluxInstance:
@@ -28,12 +28,13 @@ func isDeletedWithUnit(u *target.Unit, o *model.Object) bool {
 	return true
 }
 
-func prunesOnDeletion(u *target.Unit) bool {
-	if setsSuspend(u) {
-		return false
-	}
+// RemovalDeletesObjects reports whether Flux deletes what a Kustomization has applied, if a commit removes
+// that Kustomization. A suspension is no protection, because it is meant to end.
+func RemovalDeletesObjects(kustomization *model.Object) bool {
+	return prunesOnDeletion(kustomization.Find("spec")) && !fluxKeeps(kustomization)
+}
 
-	spec := u.Definition.Find("spec")
+func prunesOnDeletion(spec model.Value) bool {
 	switch spec.Find("deletionPolicy").Text() {
 	case "Orphan":
 		return false

@@ -62,6 +62,16 @@ spec: {chart: {spec: {chart: addon, sourceRef: {kind: HelmRepository, name: char
 status: {inventory: {entries: [{id: tenant_c_apps_Deployment}]}}
 `
 
+const chartOfTheParent = `
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmChart
+metadata:
+  namespace: tenant
+  name: pool
+  labels: {kustomize.toolkit.fluxcd.io/namespace: flux, kustomize.toolkit.fluxcd.io/name: flux-system}
+spec: {chart: pool, version: 1.2.3, sourceRef: {kind: HelmRepository, name: charts}}
+`
+
 func TestPreflightOnShardedFlux(t *testing.T) {
 	o := newOperator(t, "--kustomization", "tenant/sharded")
 	o.define("", "Kustomization.kustomize.toolkit.fluxcd.io/v1", "GitRepository.source.toolkit.fluxcd.io/v1", "HelmRelease.helm.toolkit.fluxcd.io/v2")
@@ -101,6 +111,16 @@ func TestPreflightOnShardedFlux(t *testing.T) {
 	o.patch("tenant", "helmrelease/pool", `{"spec": {"chart": {"spec": {"version": "1.2.3"}}}}`)
 	o.patch("tenant", "kustomization/nested", `{"spec": {"dependsOn": [{"name": "sharded"}]}}`)
 	o.requireProblems()
+
+	// These risks are warnings, so that a preflight which passed under an earlier release still does.
+	o.define("", "HelmChart.source.toolkit.fluxcd.io/v1")
+	o.put(chartOfTheParent)
+	o.patch("tenant", "helmrelease/pool", `{"spec": {"chart": null, "chartRef": {"kind": "HelmChart", "name": "pool"}}}`)
+	o.requireWarnings(ofCheck("bypasses", "HelmChart tenant/pool", "flux/flux-system"), ofCheck("removal", "tenant/sharded", "deletionPolicy"))
+	o.patch("tenant", "kustomization/sharded", `{"spec": {"deletionPolicy": "Orphan"}}`)
+	o.kubectl("", "label", "-n", "tenant", "helmchart/pool", "--overwrite", "kustomize.toolkit.fluxcd.io/name=sharded", "kustomize.toolkit.fluxcd.io/namespace=tenant")
+	o.requireWarnings()
+	require.NotContains(t, o.generate("flux"), "deletionPolicy")
 
 	o.patch("tenant", "gitrepository/fleet", `{"spec": {"sparseCheckout": ["clusters", "./rollout-approvals/"]}}`)
 	require.Len(t, initWarnings(o.generate("flux"), "spec.sparseCheckout", "rollout-pin/sharded/hook"), 1)

@@ -21,7 +21,11 @@ import (
 
 // Bypass is a way for a change to reach machines without passing the preflight, the Job that checks
 // each revision before it is applied.
-type Bypass struct{ Problem, Fix string }
+type Bypass struct {
+	Problem, Fix string
+	// IsWarning is true if the bypass does not change the exit code of the doctor.
+	IsWarning bool
+}
 
 // BypassFinder finds the live Kustomizations, HelmReleases and Applications that can change machines
 // without a check.
@@ -75,6 +79,8 @@ func (f *BypassFinder) FluxBypasses(ctx context.Context, hierarchy []*model.Obje
 	for _, child := range lists.Filter(descendants, f.AffectsMachines) {
 		if bypass, found := preflight.bypassThroughSource(child); found {
 			bypasses = append(bypasses, bypass)
+		} else {
+			bypasses = append(bypasses, preflight.bypassesThroughPinnedSources(child)...)
 		}
 		bypasses = append(bypasses, preflight.bypassesThroughValues(child)...)
 	}
@@ -113,10 +119,14 @@ func newBypass(object *model.Object, problem, fix string) Bypass {
 	return Bypass{Problem: describeRef(object.Reference()) + " " + problem, Fix: fix}
 }
 
+func (p fluxPreflight) waitsForAPreflight(child *model.Object) bool {
+	return waitsForAny(child, p.get, p.jobKustomization, p.checked.Reference(), jobKustomizationOf(child))
+}
+
 // bypassThroughSource reports a descendant that waits neither for this preflight nor for one of its own,
 // and whose source or chart can change without a checked commit.
 func (p fluxPreflight) bypassThroughSource(child *model.Object) (Bypass, bool) {
-	if waitsForAny(child, p.get, p.jobKustomization, p.checked.Reference(), jobKustomizationOf(child)) {
+	if p.waitsForAPreflight(child) {
 		return Bypass{}, false
 	}
 	chartSpec := child.Get("spec", "chart", "spec")
@@ -155,6 +165,27 @@ func (p fluxPreflight) bypassThroughSource(child *model.Object) (Bypass, bool) {
 	}
 }
 
+// bypassesThroughPinnedSources reports each source that pins the version of a descendant's chart or
+// manifests, and that a Kustomization outside the hierarchy applies. If flux-system applies the HelmChart in
+// a release's chartRef, for example, a commit that raises the chart's version upgrades the pools at once.
+func (p fluxPreflight) bypassesThroughPinnedSources(child *model.Object) []Bypass {
+	if p.waitsForAPreflight(child) || child.Get("spec", "chart", "kind").Text() == "OCIRepository" {
+		return nil // An inline OCI chart has no source.
+	}
+	sources := []*model.Object{p.get(SourceOf(child))}
+	if chart := sources[0]; chart != nil && chart.Kind == "HelmChart" {
+		sources = append(sources, p.get(SourceOf(chart)))
+	}
+	return lists.FilterMap(sources, func(source *model.Object) (Bypass, bool) {
+		if source == nil || source.Kind == "HelmRepository" { // A HelmRepository names no version.
+			return Bypass{}, false
+		}
+		bypass, found := p.bypassThroughInput(child, "takes its version from", source)
+		bypass.IsWarning = true
+		return bypass, found
+	})
+}
+
 // bypassesThroughValues reports each ConfigMap or Secret in a descendant's valuesFrom or substituteFrom
 // that a Kustomization outside the hierarchy applies. The Job waits for the values of the checked
 // Kustomization, but a descendant applies new values at once.
@@ -165,14 +196,22 @@ func (p fluxPreflight) bypassesThroughValues(child *model.Object) []Bypass {
 		if values == nil {
 			continue
 		}
-		appliedBy, isManaged := AppliedBy(values)
-		if isManaged && !p.isInHierarchy(appliedBy) {
-			bypasses = append(bypasses, newBypass(child,
-				"takes values from "+describeRef(ref)+", which "+describeRef(appliedBy)+" applies without passing this preflight",
-				"move that "+ref.Kind+" into "+describeRef(p.checked.Reference())))
+		if bypass, found := p.bypassThroughInput(child, "takes values from", values); found {
+			bypasses = append(bypasses, bypass)
 		}
 	}
 	return bypasses
+}
+
+// bypassThroughInput reports an input of a descendant if a Kustomization outside the hierarchy applies it.
+func (p fluxPreflight) bypassThroughInput(child *model.Object, relation string, input *model.Object) (Bypass, bool) {
+	appliedBy, isManaged := AppliedBy(input)
+	if !isManaged || p.isInHierarchy(appliedBy) {
+		return Bypass{}, false
+	}
+	return newBypass(child,
+		relation+" "+describeRef(input.Reference())+", which "+describeRef(appliedBy)+" applies without passing this preflight",
+		"move that "+input.Kind+" into "+describeRef(p.checked.Reference())), true
 }
 
 func (p fluxPreflight) isInHierarchy(ref model.Reference) bool {

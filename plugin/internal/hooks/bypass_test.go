@@ -1,9 +1,11 @@
 package hooks
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -60,5 +62,59 @@ metadata: {name: values, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/nam
 		}
 		require.Len(t, found, 1, c)
 		require.Contains(t, found[0].Problem, c.want)
+	}
+}
+
+func TestBypassesThroughPinnedSources(t *testing.T) {
+	const (
+		chartRef       = "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, spec: {chartRef: {kind: %s, name: pool}}"
+		chartInRelease = "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, spec: {chart: {spec: {version: 1.2.3, sourceRef: {kind: %s, name: pool}}}}"
+		nested         = "{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, spec: {sourceRef: {kind: %s, name: pool}}"
+	)
+	sourceSpecs := map[string]string{
+		"HelmChart":      "{version: 1.2.3, sourceRef: {kind: HelmRepository, name: pool}}",
+		"HelmRepository": "{url: 'https://charts.example.com'}",
+		"OCIRepository":  "{ref: {tag: 1.2.3}}",
+		"GitRepository":  "{ref: {tag: v1.2.3}}",
+	}
+	for _, test := range []struct {
+		name, child, sourceKind, appliedBy string
+		wantWarning                        bool
+	}{
+		{"a HelmChart of the parent", chartRef, "HelmChart", "root", true},
+		{"a HelmChart of the checked Kustomization", chartRef, "HelmChart", "clusters", false},
+		{"an OCIRepository of the parent", chartRef, "OCIRepository", "root", true},
+		{"a HelmRepository of the parent", chartInRelease, "HelmRepository", "root", false},
+		{"a GitRepository of the parent", nested, "GitRepository", "root", true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			stream := liveFlux
+			for kind, spec := range sourceSpecs {
+				stream += fmt.Sprintf(`
+---
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: %s
+metadata: {name: pool, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: %s, kustomize.toolkit.fluxcd.io/namespace: ns}}
+spec: %s`, kind, test.appliedBy, spec)
+			}
+			read := readerOf(t, stream)
+			checked, err := read.Require(t.Context(), KustomizationRef("ns", "clusters"))
+			require.NoError(t, err)
+			var node yaml.Node
+			require.NoError(t, yaml.Unmarshal(fmt.Appendf(nil, test.child+`, metadata: {name: pool, namespace: ns},
+  status: {inventory: {entries: [{id: ns_a_cluster.x-k8s.io_MachineDeployment}]}}}`, test.sourceKind), &node))
+			child := model.NewObject(node.Content[0], model.Origin{})
+
+			found, err := (&BypassFinder{read: read}).FluxBypasses(t.Context(), []*model.Object{checked, child}, KustomizationRef("ns", "preflight"))
+
+			require.NoError(t, err)
+			if !test.wantWarning {
+				require.Empty(t, found)
+				return
+			}
+			require.Len(t, found, 1)
+			require.True(t, found[0].IsWarning)
+			require.Contains(t, found[0].Problem, test.sourceKind+" ns/pool, which Kustomization ns/root applies")
+		})
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -45,6 +46,7 @@ func (c *checker) checkFluxPreflight(ctx context.Context) {
 	c.run(ctx, "secrets", f.checkSecrets)
 	c.run(ctx, "network", f.checkSourcesReachable)
 	c.run(ctx, "bypasses", f.checkBypasses)
+	c.run(ctx, "removal", f.checkRemoval)
 }
 
 func (f *fluxChecker) checkKustomizations(ctx context.Context) (err error) {
@@ -163,7 +165,22 @@ func (f *fluxChecker) checkBypasses(ctx context.Context) error {
 	}
 	bypasses, err := bypassFinder.FluxBypasses(ctx, hierarchy, f.runnerRef)
 	for _, bypass := range bypasses {
-		f.addProblem(bypass.Problem, bypass.Fix)
+		if bypass.IsWarning {
+			f.addWarning(bypass.Problem, bypass.Fix)
+		} else {
+			f.addProblem(bypass.Problem, bypass.Fix)
+		}
 	}
 	return err
+}
+
+// checkRemoval warns if removing the target would delete its clusters, because Flux ignores dependsOn
+// when it deletes a Kustomization.
+func (f *fluxChecker) checkRemoval(context.Context) error {
+	if apply.RemovalDeletesObjects(f.checked) {
+		f.addWarning("a commit that removes "+describe(f.preflight.Target)+" deletes its clusters, with their pools, without a preflight",
+			"set its spec.deletionPolicy to Orphan, which needs kustomize-controller v1.5.0 or later. Such a commit then leaves the machines running; "+
+				"to delete a cluster, remove its manifests, keep the Kustomization, and approve the deletion")
+	}
+	return nil
 }

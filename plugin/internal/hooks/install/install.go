@@ -85,6 +85,8 @@ type Flux struct {
 	ChartCredentials string
 	// ApprovalsDir must be in the artifact. IgnoreFile is the content of the repository's .sourceignore.
 	ApprovalsDir, IgnoreFile string
+	// KeepsObjectsOnRemoval is true if removing the target is known to leave its clusters running.
+	KeepsObjectsOnRemoval bool
 	// Descendants are the Kustomizations below the target that must wait for the preflight too.
 	Descendants []types.NamespacedName
 }

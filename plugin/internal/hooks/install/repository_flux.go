@@ -2,9 +2,11 @@ package install
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -15,13 +17,15 @@ import (
 func (c *hookCompleter) completeFluxFromRepository() {
 	kind := hooks.KustomizationRef("", "").GroupKind
 	const overridingFlags = "--source, --secret, --shard and --service-account"
-	target := c.firstIfConsistent(c.targetCandidates(kind, overridingFlags), valuesCopiedFromKustomization, overridingFlags)
+	candidates := c.targetCandidates(kind, overridingFlags)
+	target := c.firstIfConsistent(candidates, valuesCopiedFromKustomization, overridingFlags)
 	if target == nil {
 		return
 	}
 	target.Namespace = c.hook.Target.Namespace
 
 	flux := c.hook.Flux
+	flux.KeepsObjectsOnRemoval = !slices.ContainsFunc(candidates, apply.RemovalDeletesObjects)
 	if flux.Source.Name == "" {
 		flux.Source = hooks.SourceOf(target)
 	}
