@@ -29,6 +29,8 @@ type comparison struct {
 	managedPlaneVersion string
 	// providerIsUpdating is true if the provider has an unfinished update that no Machines show.
 	providerIsUpdating bool
+	// manualReplacementReason says why the provider does not replace a MachinePool's outdated instances, or is "".
+	manualReplacementReason string
 
 	// The engine, which is the Cluster API code built into this tool, may find Machines outdated that
 	// the running controllers accept. These are the differing fields, and the number of such Machines.

@@ -82,6 +82,7 @@ func (p *Pool) compareMachines() {
 	case p.Object.GroupKind() == MachinePoolKind:
 		p.compareMachinePool()
 		p.compareScaleSetModel()
+		p.comparison.manualReplacementReason = p.findManualReplacementReason()
 	default:
 		p.compareControlPlane()
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -22,7 +24,7 @@ func (p *Pool) waitsByDesign() []health.Hold {
 	}
 
 	reasons := p.WaitingFor
-	if len(reasons) == 0 && p.Rollout.How == rollout.OnDelete && p.hasPendingChange() {
+	if len(reasons) == 0 && p.isReplacedByHand() && p.hasPendingChange() {
 		// WaitingFor lacks this reason if only the status counters show the outdated machines.
 		reasons = []string{ForDeletion}
 	}
@@ -30,6 +32,36 @@ func (p *Pool) waitsByDesign() []health.Hold {
 		return holds
 	}
 	return append(holds, lists.Map(reasons, p.holdFor)...)
+}
+
+// isReplacedByHand reports whether outdated machines stay until the user replaces them.
+func (p *Pool) isReplacedByHand() bool {
+	return p.Rollout.How == rollout.OnDelete || p.comparison.manualReplacementReason != ""
+}
+
+// findManualReplacementReason returns why the provider does not replace the outdated instances of a MachinePool.
+// It returns "" if the provider does, or if no instance is known to be outdated.
+func (p *Pool) findManualReplacementReason() string {
+	// Newer kubelets count as outdated only on the guess that a recent edit has lowered the version.
+	outdated := p.outdatedKubelets(lists.Map(p.Versions.Running, func(r Running) string { return r.Version }))
+	isOlder := func(v string) bool { return kubelet.Compare(v, p.wantedVersion()) == kubelet.Older }
+	onlyNewerKubelets := len(outdated) > 0 && !slices.ContainsFunc(outdated, isOlder)
+	if p.outdatedCount() <= 0 || onlyNewerKubelets {
+		return ""
+	}
+	gk := model.RefKind(p.infrastructureRef())
+	state := provider.State{Object: objectData(p.infrastructurePool()), MachinePool: objectData(p.Object)}
+	return provider.MachinePool(gk.Group, gk.Kind).ManualReplacementReason(state)
+}
+
+func (p *Pool) manualReplacementHold(reason string) health.Hold {
+	return health.Hold{
+		Kind:      health.HoldOnDelete,
+		Object:    p.Object,
+		Condition: health.Condition{Reason: "ManualReplacement", Message: "its outdated instances are not replaced automatically: " + reason},
+		Until:     "the outdated instances to be replaced manually",
+		Advice:    "drain and replace the outdated instances yourself, one at a time, or enable automatic replacement",
+	}
 }
 
 func (p *Pool) pauseHold(pausedBy objectField) health.Hold {
@@ -49,7 +81,7 @@ func (p *Pool) pauseHold(pausedBy objectField) health.Hold {
 
 // isReplacingOrScaling reports whether machines are created or deleted, even if another change waits.
 func (p *Pool) isReplacingOrScaling() bool {
-	if p.Rollout.How != rollout.OnDelete && p.outdatedCount() > 0 {
+	if !p.isReplacedByHand() && p.outdatedCount() > 0 {
 		return true
 	}
 	if p.comparison.deletingMachines > 0 {
@@ -66,6 +98,9 @@ func (p *Pool) isReplacingOrScaling() bool {
 func (p *Pool) holdFor(reason string) health.Hold {
 	switch reason {
 	case ForDeletion:
+		if reason := p.comparison.manualReplacementReason; reason != "" {
+			return p.manualReplacementHold(reason)
+		}
 		return health.OnDeleteHold(p.Object, p.Namespace)
 	case ForHold:
 		return p.deferredUpgradeHold(wellknown.HoldUpgradeSequenceAnnotation, "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology")

@@ -1,7 +1,6 @@
 package pools
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
@@ -9,14 +8,20 @@ import (
 var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 	ID: "rollout/on-delete-old", Severity: model.Warning,
 	Title:  "Outdated machines must be deleted manually",
-	Why:    "With the OnDelete strategy, a machine is replaced only when you delete it. Forgotten machines keep their old version and configuration, and a cluster upgrade waits for them.",
+	Why:    "With the OnDelete strategy, a machine is replaced only when you delete it. Some providers leave the instances of a MachinePool to you too. Forgotten machines keep their old version and configuration, and a cluster upgrade waits for them.",
 	Fix:    "Delete the old Machines one by one, or use the strategy RollingUpdate. First save their local data, and before each deletion make sure that the other machines are available.",
 	Source: "Cluster API rollout strategy of MachineDeployments",
 	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *model.Sink) {
-	waits := p.Rollout.How == rollout.OnDelete && p.outdatedCount() != 0
+	waits := p.isReplacedByHand() && p.outdatedCount() != 0
 	if !waits || p.isInState(Deleting) {
+		return
+	}
+	if reason := p.comparison.manualReplacementReason; reason != "" {
+		f := p.newFinding(objectField{p.Object, p.infrastructureRef()}, plural.Are(p.outdatedCount(), "machine")+" out of date and will not be replaced automatically: "+reason)
+		f.Fix = &model.Fix{Description: p.manualReplacementHold(reason).Advice}
+		out.Report(f)
 		return
 	}
 	at := p.Object.Get("spec", "rollout", "strategy", "type")

@@ -43,7 +43,7 @@ func (p *Pool) candidateStates() []State {
 // progressState returns the state of a pool that has work to do and is not blocked.
 func (p *Pool) progressState() State {
 	// With OnDelete, the controller replaces nothing until the user deletes a machine.
-	nothingToReplace := p.outdatedCount() == 0 || p.Rollout.How == rollout.OnDelete
+	nothingToReplace := p.outdatedCount() == 0 || p.isReplacedByHand()
 	switch {
 	case len(p.WaitingFor) > 0 && nothingToReplace:
 		return Waiting

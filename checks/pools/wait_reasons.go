@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -24,7 +23,7 @@ import (
 // Only ForDeletion needs no topology: with OnDelete, the user has to delete the outdated machines.
 func (p *Pool) waitReasons() []string {
 	var reasons []string
-	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
+	if p.isReplacedByHand() && p.outdatedCount() > 0 {
 		reasons = append(reasons, ForDeletion)
 	}
 	switch {

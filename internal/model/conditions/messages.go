@@ -38,6 +38,18 @@ func (c Condition) ScalingBlocked() bool {
 	return false
 }
 
+// WouldLackTemplate reports whether a pool that is not scaling up says that a template for new machines is missing.
+func (c Condition) WouldLackTemplate() bool {
+	namesMissingObject := strings.Contains(c.Message, " does not exist") || strings.Contains(c.Message, " do not exist")
+	return c.Type == "ScalingUp" && strings.Contains(c.Message, "would be blocked because") && namesMissingObject
+}
+
+// LacksEtcdMember reports whether etcd has no member for a Machine, in the words of either API version.
+func (c Condition) LacksEtcdMember() bool {
+	saysSo := strings.Contains(c.Message, "have an etcd member for Node") || strings.Contains(c.Message, "Missing etcd member")
+	return c.Type == "EtcdMemberHealthy" && saysSo
+}
+
 // PreflightFailed reports whether a preflight check of a MachineSet has failed.
 func (c Condition) PreflightFailed() bool {
 	return c.Reason == "PreflightCheckFailed" || strings.Contains(c.Message, "preflight check failed")

@@ -35,11 +35,19 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
+	silentProvider := cause.SilentProvider(analysis, diagnosis, oldestWait)
+	if warning, found := cause.ProviderWarning(analysis, silentProvider); found {
+		r.Assessment.wait = Wait{Sentence: "the provider has recorded a Warning Event since the pool last changed", Report: newLink(warning)}
+		r.Assessment.next = []string{text.AfterProviderWarning(t, warning)}
+	}
 	r.machineSteps = findMachineSteps(t, analysis.Steps, cmp.Or(diagnosis.Blamed, oldestWait.Blamed))
 	r.addInPlaceNotes(analysis)
 
 	// Tell the caller which further objects would explain more, and when a time limit ends next.
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
+	if silentProvider != nil {
+		r.missingObjects = append(r.missingObjects, missingList(t, EventKind, silentProvider.Object)...)
+	}
 	r.Assessment.Due = awaitedPools.timer.Due()
 
 	// This comes afterwards, so that it causes no further request or assessment.
@@ -135,7 +143,7 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		Health:       diagnosis.Health,
 		Since:        diagnosis.Since,
 		Counts:       analysis.Tree.Counts,
-		Summary:      text.Summary(analysis.Tree, diagnosis.Health),
+		Summary:      text.Summary(analysis, diagnosis.Health),
 		WaitingFor:   text.WaitingFor(analysis, diagnosis),
 		Pending:      analysis.Steps.HasPendingWork,
 		Rolling:      analysis.Tree.Work == Rollout,
@@ -145,6 +153,7 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		Advice:       text.Advice(analysis, diagnosis),
 		Notes:        text.Notes(analysis, diagnosis),
 		causeSummary: text.SummarizeCause(analysis.Tree, diagnosis),
+		hidesVersion: analysis.Input.HidesVersion(),
 	}
 
 	if diagnosis.Blamed != nil && diagnosis.Blamed.IsOverdue() {

@@ -51,6 +51,7 @@ type Assessment struct {
 	wait                 Wait          // the oldest unfinished step that is not overdue yet
 	obstacle             *Obstacle     // what blocks a pool that does not fail yet
 	needsWorkloadCluster bool          // the cause may lie in the workload cluster, which was not read
+	hidesVersion         bool          // see HidesVersion
 	revertNotes          []string      // those of Notes that are about a reverted update in place
 	observations         []Observation // all abnormal conditions and Events, once Observe has listed them
 	machines             []Machine     // the single Machines that the user asked about
@@ -81,6 +82,9 @@ func Next(a Assessment) []string { return a.next }
 
 // CauseSummaryOf returns the cause in plain words. It is zero unless the cause is an unmet step.
 func CauseSummaryOf(a Assessment) CauseSummary { return a.causeSummary }
+
+// HidesVersion reports whether a MachinePool asks for a version, and nothing shows which one its machines run.
+func HidesVersion(a Assessment) bool { return a.hidesVersion }
 
 // Cause is the first link of the chain.
 func (a Assessment) Cause() (Link, bool) {

@@ -57,6 +57,8 @@ type Status struct {
 	Pending bool            `json:"-"`
 	Rolling bool            `json:"-"`
 	Hold    health.HoldKind `json:"-"`
+	// HidesVersion is true if a MachinePool asks for a version, and nothing shows which one its machines run.
+	HidesVersion bool `json:"-"`
 	// Underway is a step that is still in progress although the pool may be Healthy, or nil.
 	Underway *Cause `json:"-"`
 	// WantsWorkload is true if the cause may lie in the workload cluster, which was not read.
@@ -131,6 +133,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	}
 	s.Observations = health.ObservationsOf(a)
 	s.Obstacle = health.ObstacleOf(a)
+	s.HidesVersion = health.HidesVersion(a)
 	s.RevertNotes = health.RevertNotes(a)
 	if cause, ok := a.Cause(); ok {
 		s.Cause = new(newCause(cause))

@@ -120,6 +120,18 @@ func strongestEffect(changes []Change) Effect {
 	return None
 }
 
+// ManualReplacementReason returns why the provider leaves the replacement of a MachinePool's outdated instances
+// to the user, or "" if it does not.
+func (k *Kind) ManualReplacementReason(s State) string {
+	if len(k.ManualReplacementChecks) == 0 {
+		return ""
+	}
+	spec := k.comparedFields(s)
+	vars := variables{self: spec, oldSelf: spec}
+	vars.poolAnnotations, _ = valueAt(s.MachinePool, "metadata.annotations").(Object)
+	return k.manualReplacementReason(vars)
+}
+
 // manualReplacementReason returns why the provider leaves the replacement to the user, or "" if it does not.
 func (k *Kind) manualReplacementReason(vars variables) string {
 	for _, check := range k.ManualReplacementChecks {

@@ -62,6 +62,20 @@ refusableActivities:
 updatingStates:
 - {field: nodepoolLifecycleState, value: UPDATING} # OKE
 
+# The condition that changes when an update of a machine pool begins or ends. InfrastructureReady is the
+# MachinePool's copy of the provider's readiness. The instances of these kinds may keep their names.
+updateConditions:
+  AzureASOManagedMachinePool: InfrastructureReady
+  AzureMachinePool: InfrastructureReady
+  AzureManagedMachinePool: InfrastructureReady
+  GCPManagedMachinePool: GKEMachinePoolUpdating
+  ROSAMachinePool: RosaMachinePoolUpgrading
+
+# Machine pools whose controller blocks during an update. It lists the new instances only at the end, and
+# reports a refusal in a condition.
+blockDuringUpdates:
+- AWSManagedMachinePool
+
 # Conditions that may be open on an object that is in order. Without a reason, any will do.
 harmlessConditions:
 - {type: AgentConnected}           # KubeVirt: the guest agent is optional

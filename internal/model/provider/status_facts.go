@@ -107,6 +107,15 @@ type StatusValue struct {
 // UpdatingStates lists the values with which providers say that they update a pool. Callers must not modify it.
 func UpdatingStates() []StatusValue { return statusFacts().UpdatingStates }
 
+// UpdateCondition returns the type of the condition that changes when an update of a kind of machine pool begins
+// or ends, or "" if there is none.
+func UpdateCondition(kind string) string { return statusFacts().UpdateConditions[kind] }
+
+// BlocksDuringUpdate reports whether the controller of a kind of machine pool writes nothing until an update ends.
+func BlocksDuringUpdate(kind string) bool {
+	return slices.Contains(statusFacts().BlockDuringUpdates, kind)
+}
+
 // IsHarmlessCondition reports whether a provider's condition says nothing about health.
 func IsHarmlessCondition(typ, reason string) bool {
 	return slices.ContainsFunc(statusFacts().HarmlessConditions, func(c harmlessCondition) bool {
@@ -132,6 +141,8 @@ type statusFile struct {
 	RoutineErrors       []string            `json:"routineErrors"`
 	RefusableActivities []string            `json:"refusableActivities"`
 	UpdatingStates      []StatusValue       `json:"updatingStates"`
+	UpdateConditions    map[string]string   `json:"updateConditions"`
+	BlockDuringUpdates  []string            `json:"blockDuringUpdates"`
 	InstanceFailures    []string            `json:"instanceFailures"`
 	LostInstances       []string            `json:"lostInstances"`
 	TerminalReasons     map[string][]string `json:"terminalReasons"`

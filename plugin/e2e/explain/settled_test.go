@@ -159,8 +159,13 @@ func TestSettledPoolWithAnOldKubeletIsStuck(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			pool.hasStatusVersions = true
 			pool.Kubelet = strings.Replace(pool.Kubelet, "v1.33", "v1.31", 1)
+			want := "Stuck"
+			if kind == "GCPMachinePool" { // Its provider replaces no instance.
+				want = "Suspended"
+			}
 			health, got := pool.healthAfter(t, ninetyDays)
-			assert.Equal(t, "Stuck", health, got.Stdout)
+			assert.Equal(t, want, health, got.Stdout)
+			assert.Equal(t, program.ExitFindings, got.Code, got.Stdout)
 		})
 	}
 }

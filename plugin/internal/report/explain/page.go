@@ -190,6 +190,9 @@ func (p poolPage) rulesWithSeverity(severity model.Severity) string {
 }
 
 func (p poolPage) waitingSection() pageSection {
+	if repeatsCause := p.hasCause() && slices.Contains(p.waitDetails(), p.Cause.Line); repeatsCause {
+		return pageSection{}
+	}
 	waiting := newSection("Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
 	waiting.leadSentence = p.waitSentence()
 	return waiting

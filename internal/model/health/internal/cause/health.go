@@ -34,6 +34,7 @@ func (h Health) Rank() int { return slices.Index(AllHealths(), h) }
 // decideHealth returns the first health that applies. No other code sets a pool's health.
 func decideHealth(analysis Analysis) Health {
 	_, mayHaveIgnoredRollback := steps.PossiblyIgnoredRollback(analysis.Input)
+	_, providerReportsError := analysis.Steps.ProviderError()
 	switch {
 	case !analysis.Tree.HasStatus():
 		return Unknown
@@ -49,6 +50,8 @@ func decideHealth(analysis Analysis) Health {
 		return Progressing
 	case analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(steps.Unmet.MakesPoolDegraded):
 		return Degraded
+	case providerReportsError: // Each retry may renew the condition, so a recent error can be hours old.
+		return Progressing
 	case analysis.Tree.Availability == tree.Available && !mayHaveIgnoredRollback:
 		return Healthy
 	case analysis.Tree.Availability == tree.Unavailable:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -29,6 +30,28 @@ func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 		candidates = lists.Filter(analysis.Steps.StillWaiting, isRecentProblem)
 	}
 	return explainOldest(analysis, slices.DeleteFunc(candidates, func(unmet steps.Unmet) bool { return lagsBehindMachines(analysis.Tree, unmet) }))
+}
+
+// SilentProvider returns the provider's object of a pending update for which no step is worth showing, or nil.
+func SilentProvider(analysis Analysis, diagnosis, oldestWait Diagnosis) *tree.Object {
+	t := analysis.Tree
+	switch {
+	case diagnosis.Health != Progressing, oldestWait.Blamed != nil, !t.IsRollingOut():
+		return nil
+	case t.IsHostedControlPlane():
+		return t.Pool
+	}
+	return t.Infrastructure
+}
+
+// ProviderWarning returns the latest Warning Event of a SilentProvider, unless the pool has changed since.
+// GKE reports a refused update in no other way. The Event does not affect the health, because one short outage
+// causes a dozen.
+func ProviderWarning(analysis Analysis, provider *tree.Object) (_ chain.Link, found bool) {
+	if provider == nil {
+		return chain.Link{}, false
+	}
+	return analysis.Input.ChainReader().LatestWarning(provider, tree.LastActivity(analysis.Tree.PoolLevelObjects...))
 }
 
 // lagsBehindMachines reports whether a NodePool still reports a Node as down, although all its Machines show

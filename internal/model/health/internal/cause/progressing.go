@@ -29,12 +29,16 @@ func explainProgress(analysis Analysis) Diagnosis {
 		diagnosis.Since = edit.Since
 	}
 
+	providerError, providerFails := analysis.Steps.ProviderError()
 	switch {
 	case len(analysis.Edits) > 0:
 		diagnosis.Chain = []chain.Link{{Object: analysis.Tree.Pool.Object, Reason: SpecChanged, Message: strings.Join(analysis.Edits, "; ")}}
 	case unseen:
 		diagnosis.Chain = []chain.Link{edit}
 		diagnosis.Since = tree.Earliest(diagnosis.Since, edit.Since)
+	case providerFails:
+		diagnosis.Chain = providerError.Chain()
+		diagnosis.Since = tree.Earliest(diagnosis.Since, providerError.Since)
 	case invisibleInCounters && len(running) > 0:
 		diagnosis.Chain = running[:1]
 	}

@@ -42,6 +42,29 @@ func blockedScaling(in *Input, o *tree.Object, c tree.Condition, earlier UnmetLi
 	return []observation{{unmet: unmet, limit: after(limits.Blocked.Duration()), listedAtOnce: true}}
 }
 
+// missingTemplate observes a rollout that cannot begin, because the pool names a template that does not exist.
+// The pool has all its machines, so it reports that in a condition which otherwise looks normal:
+//
+//	type: ScalingUp
+//	status: "False"
+//	message: Scaling up would be blocked because AWSMachineTemplate does not exist
+func missingTemplate(in *Input) []observation {
+	pool := in.Tree.Pool
+	c := pool.Condition("ScalingUp")
+	predatesEdit := c.ObservedGeneration > 0 && c.ObservedGeneration < pool.Generation()
+	if !c.WouldLackTemplate() || predatesEdit || !in.Tree.IsRollingOut() || in.Tree.Paused {
+		return nil
+	}
+
+	// The condition keeps its status, so its own time may be months before the edit.
+	c.Changed = tree.Latest(c.Changed, in.Tree.SpecWrittenAt(), pool.Condition("RollingOut").Changed, in.WorkRequestedAt)
+	unmet := blockerAt(CreateMachine, pool, c)
+	if c.LacksBootstrapTemplate() {
+		unmet.blockedBy = ByBootstrap
+	}
+	return []observation{{unmet: unmet, limit: after(limits.Blocked.Duration()), listedAtOnce: true}}
+}
+
 // waitForMembers observes a control plane that waits for its members before it scales. That condition
 // is normal during a rollout, so it is reported only if no earlier step and no failed preflight check
 // explains the wait.

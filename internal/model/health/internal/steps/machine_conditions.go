@@ -40,6 +40,14 @@ func abnormalConditionStep(in *Input, m *tree.Object) (observation, bool) {
 		chosen.unmet.Condition = root.unmet.Condition
 	}
 
+	// A missing member in turn explains why etcd restarts.
+	for _, o := range all {
+		if chosen.unmet.SpecialCase == UnhealthyControlPlaneMember && o.unmet.Condition.LacksEtcdMember() {
+			chosen.unmet.Condition = o.unmet.Condition
+			break
+		}
+	}
+
 	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
 	if slices.ContainsFunc(overdue, func(o observation) bool { return o.unmet.ReportAs == Blocking }) {
 		chosen.unmet.ReportAs = Blocking

@@ -12,6 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
+// HidesVersion reports whether a MachinePool asks for a version, and nothing shows which one its machines run.
+// Cluster API then copies spec.replicas to status.upToDateReplicas, even during an upgrade.
+func (in *Input) HidesVersion() bool {
+	asksForVersion := in.Tree.IsMachinePool() && in.Tree.MachineSpec().Find("version").Text() != ""
+	return asksForVersion && !in.Tree.WantsNoMachines && len(in.KubeletVersions) == 0
+}
+
 // poolBootstrapData returns an unmet step if only status.initialization shows that a MachinePool has no
 // bootstrap data. If a condition or an earlier step shows it too, that is reported instead.
 func poolBootstrapData(in *Input, earlier UnmetList) []observation {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Input has a pool's objects, the clock, and what the checks for its kind have already found.
@@ -80,6 +81,20 @@ type Result struct {
 	ChangingOrUnavailable bool
 }
 
+// ProviderError returns the step in which the provider of a MachinePool or managed control plane reports an
+// error, overdue or not. It prefers the provider's own condition to a summary or the MachinePool's copy.
+func (r Result) ProviderError() (_ Unmet, found bool) {
+	all := slices.Concat(r.OverdueOrBlocking, r.StillWaiting)
+	errors := slices.DeleteFunc(all, func(unmet Unmet) bool { return unmet.SpecialCase != ProviderFailure })
+	if len(errors) == 0 {
+		return Unmet{}, false
+	}
+	if own := lists.Filter(errors, func(unmet Unmet) bool { return unmet.Object.Kind != "MachinePool" }); len(own) > 0 {
+		errors = own
+	}
+	return slices.MaxFunc(errors, func(a, b Unmet) int { return chain.CompareConditions(a.Condition, b.Condition) }), true
+}
+
 // Find returns the unmet steps of a pool: work that its controllers have not finished, such as creating an
 // instance or draining a Node. A step that lasts longer than its time limit is overdue.
 func Find(in *Input) Result {
@@ -129,6 +144,7 @@ func findUnmet(in *Input) UnmetList {
 
 	// The conditions of the pool itself count where nothing above explains them.
 	found = appendObserved(in, found, pausedCluster(in, found))
+	found = appendObserved(in, found, missingTemplate(in))
 	found = appendPoolLevelSteps(in, found)
 	found = blameIgnition(in, found)
 

@@ -71,6 +71,8 @@ func adviceForMemberPod(unmet steps.Unmet) string {
 	case lacksStaticPod(unmet):
 		return "that component's pod was never started, or has been removed: check its manifest in /etc/kubernetes/manifests, " +
 			"and the bootstrap and kubelet logs on " + hostPlaceholder
+	case unmet.Condition.LacksEtcdMember() && staticPod(unmet) != "":
+		return "read the log of etcd with crictl on the host, or in the workload cluster: " + shell.Command("kubectl logs -n kube-system %s", staticPod(unmet))
 	case staticPod(unmet) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
 			"or in the workload cluster: " + shell.Command("kubectl logs -n kube-system %s", staticPod(unmet))
@@ -91,7 +93,11 @@ var components = map[string]string{
 
 // staticPod returns the name of the pod that a control plane member reports as failed, or "".
 func staticPod(unmet steps.Unmet) string {
-	pod := components[unmet.Condition.Type] + "-" + unmet.Object.Find("status", "nodeRef", "name").Text()
+	component := components[unmet.Condition.Type]
+	if unmet.Condition.LacksEtcdMember() {
+		component = "etcd"
+	}
+	pod := component + "-" + unmet.Object.Find("status", "nodeRef", "name").Text()
 	if !unmet.Condition.False() || !IsShellSafeName(pod) {
 		return ""
 	}

@@ -45,6 +45,8 @@ func responsibleReference(t *tree.Tree, unmet steps.Unmet) model.Reference {
 		awaited = t.ControlPlaneReference()
 	case unmet.Step == steps.BootstrapData:
 		awaited = unmet.Object.BootstrapReference()
+	case unmet.SpecialCase == steps.ProviderFailure && t.IsMachinePool() && t.Pool.Condition("InfrastructureReady").False():
+		awaited = t.InstanceReference(t.Pool) // The MachinePool's Ready only repeats the provider's error.
 	case unmet.Step == steps.CreateInstance, unmet.Step == steps.DeleteInstance, unmet.SpecialCase == steps.AwaitsBareMetalHostRelease:
 		awaited = t.InstanceReference(unmet.Object)
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -21,10 +22,18 @@ func Next(analysis cause.Analysis, diagnosis cause.Diagnosis, plan Plan) []strin
 	default:
 	}
 
+	if providerError, found := analysis.Steps.ProviderError(); found {
+		return []string{providerError.Object.Subject() + ": " + StepAdvice(analysis.Tree, providerError)}
+	}
 	if next := describeRestOfRollout(plan); len(next) > 0 && analysis.Tree.IsRollingOut() {
 		return next
 	}
 	return []string{subjectOf(analysis.Tree) + " waits for " + WaitingFor(analysis, diagnosis)}
+}
+
+// AfterProviderWarning says what happens next if only a Warning Event shows that an update fails.
+func AfterProviderWarning(t *tree.Tree, warning chain.Link) string {
+	return "the update continues only if the provider's next attempt succeeds; if the Event repeats, read the provider's logs" + logsOf(t, warning.Object.Reference())
 }
 
 // routineWaits describe normal waits. Each follows the name of the waiting object.
@@ -123,6 +132,8 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return countMachines(*c.Total-*c.Desired) + " to be deleted"
 	case diagnosis.Health != cause.Progressing: // the counts are right, so name the object at the root of the failure
 		return diagnosis.Chain[0].Subject() + " to recover"
+	case HasSpecialCase(analysis, steps.ProviderFailure):
+		return "the provider to recover from an error"
 	case analysis.Tree.IsRollingOut():
 		return "the rollout to finish"
 	}

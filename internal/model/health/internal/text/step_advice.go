@@ -74,7 +74,8 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 			"in the namespace of the hosted control plane; to list the requests, run in the hosted cluster: kubectl get csr"
 	case unmet.SpecialCase == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
-			"in the hosted cluster: " + shell.Command("kubectl get pods -n %s-upgrade -o wide", t.Pool.Name)
+			"if there is no such pod, read the log of the Deployment hosted-cluster-config-operator in the namespace of the hosted control plane; " +
+			"to list the pods, run in the hosted cluster: " + shell.Command("kubectl get pods -n %s-upgrade -o wide", t.Pool.Name)
 	case unmet.SpecialCase == steps.AwaitsHostedCluster:
 		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + ", which must provide what the NodePool waits for"
 	case unmet.SpecialCase == steps.AwaitsControlPlaneUpgrade:

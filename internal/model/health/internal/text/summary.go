@@ -10,7 +10,8 @@ import (
 )
 
 // Summary describes a pool's machine counts in a sentence.
-func Summary(t *tree.Tree, health cause.Health) string {
+func Summary(analysis cause.Analysis, health cause.Health) string {
+	t := analysis.Tree
 	c := t.Counts
 	switch {
 	case !t.HasStatus():
@@ -37,7 +38,7 @@ func Summary(t *tree.Tree, health cause.Health) string {
 	if *c.Available > *c.Desired {
 		available = fmt.Sprintf("%s available, %d wanted", countMachines(*c.Available), *c.Desired)
 	}
-	if health == cause.Healthy && t.InPlaceUpdate.TakenBack == nil {
+	if health == cause.Healthy && t.InPlaceUpdate.TakenBack == nil && !analysis.Input.HidesVersion() {
 		return available + " and up to date."
 	}
 	progress := rolloutProgress(c)

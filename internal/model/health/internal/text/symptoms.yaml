@@ -15,6 +15,9 @@
 - phrases: [does not have a corresponding machine, etcd members does not match the list of machines]
   means: the members of etcd and the Machines differ
   fix: compare etcdctl member list with the Machines, and keep the member of a Machine that only lacks its Node; back up etcd, then remove a member whose host is gone (etcdctl member remove) and its Node
+- phrases: [have an etcd member for node, missing etcd member]
+  means: a machine is not a member of etcd
+  fix: check etcd's flags and its log on that machine; if its configuration is right and the other members are healthy, delete the Machine so that it is replaced
 - phrases: [database space exceeded]
   codes: [NOSPACE]
   means: the database of etcd is full
@@ -118,7 +121,7 @@
 - phrases: [failed to resolve file source, secret not found]
   means: a Secret that it needs is missing
   fix: create the Secret and key that the message names, or correct the reference
-- phrases: [template does not exist]
+- phrases: [template does not exist, template do not exist]
   means: a template that it names is missing
   fix: restore the template, or correct the reference; old MachineSets need theirs until the rollout ends
 - codes: [WaitingForIPAllocation]
