@@ -10,7 +10,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -135,4 +137,14 @@ func TestBrokenManagedPoolIsNotHealthy(t *testing.T) {
 			assert.Contains(t, waited.Stdout, "prod/web "+health, waited.Stderr)
 		})
 	}
+}
+
+func TestARefusalOfGKEIsReadFromItsEvents(t *testing.T) {
+	s := fakekube.New(t)
+	s.Kinds = append(fixture.ClusterAPIServer(t).Kinds, gkePool.Kind, fakekube.Kind{Version: "v1", Resource: "events", Kind: "Event"})
+	s.Add(t, fixture.Read(t, casetest.Dir(t, "event-only-a")+"/input.yaml"))
+
+	got := program.RunLive(t, s.Kubeconfig(t, "prod", "east"), "explain", "mp/web", "--now", "2026-09-20T09:45:00Z")
+	assert.Contains(t, got.Stdout, "the cloud refused the request", got.Stderr)
+	assert.Contains(t, got.Stdout, "deployment/capg-controller-manager")
 }

@@ -38,9 +38,11 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		return nil, err
 	}
 
-	appliedPools := lists.Filter(pools, func(p propagation.Pool) bool {
+	appliedPools := lists.FilterMap(pools, func(p propagation.Pool) (propagation.Pool, bool) {
 		change, isAffected := applied.Pools[p.Reference()]
-		return isAffected && isApplied(change)
+		p.MayUpgradeUnseen = p.MayUpgradeUnseen && !change.KeepsVersion
+		p.RolloutIsFollowed = change.RolloutIsFollowed
+		return p, isAffected && isApplied(change)
 	})
 	passedOn, err := r.tracer.Trace(ctx, propagation.Input{
 		Snapshot: observed.Snapshot, Now: now, Pools: appliedPools, FullySelected: applied.ClustersLackingPools, Fetch: r.fetch,

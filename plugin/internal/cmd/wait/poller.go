@@ -140,7 +140,7 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 
 func poolsOf(observed []explainrun.Observed) []propagation.Pool {
 	return lists.Map(observed, func(p explainrun.Observed) propagation.Pool {
-		return propagation.Pool{Object: p.Object, Cluster: p.Cluster}
+		return propagation.Pool{Object: p.Object, Cluster: p.Cluster, MayUpgradeUnseen: p.HidesVersion}
 	})
 }
 

@@ -47,6 +47,13 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObject
 //	cannot be rendered far enough  none
 type commitObjects map[model.Reference]manifestsAtCommit
 
+// haveNewValuesOf reports whether the commit gives every field of an edit its new value, in each management cluster.
+func (c commitObjects) haveNewValuesOf(e *edit) bool {
+	manifests, readable := c[e.ref]
+	lacksNewValues := func(o *model.Object) bool { return !e.hasNewValuesIn(o) }
+	return readable && !manifests.absent && !slices.ContainsFunc(manifests.objects, lacksNewValues)
+}
+
 type manifestsAtCommit struct {
 	// objects are normalized. There is one for each management cluster.
 	objects []*model.Object

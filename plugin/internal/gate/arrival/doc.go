@@ -48,4 +48,6 @@
 // undone by the tool, and are then awaited again.
 //
 // A NodePool that must roll for an edit of another object is awaited until it does (rollout_start.go).
+// So is a MachinePool that must roll (instance_rollout.go), unless the change only takes back an update that
+// never began (reverted_update.go).
 package arrival

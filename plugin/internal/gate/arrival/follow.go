@@ -68,13 +68,20 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 		f.started = in.Now
 	}
 
+	if err := p.fetchInstanceGroups(ctx, live); err != nil {
+		return Result{}, err
+	}
+
 	for _, pool := range f.plan.Pools {
 		for _, livePool := range live[pool] {
 			f.everSeen[pool] = true
 			ref := livePool.Reference()
+			instancesDelay, followsInstances := p.awaitInstances(ctx, pool, livePool)
 			p.result.Pools[ref] = p.result.Pools[ref].combinedWith(PoolArrival{
 				Delay:             p.delayOfLivePool(pool, livePool),
-				RolloutDelay:      p.awaitRollout(pool, livePool),
+				RolloutDelay:      cmp.Or(p.awaitRollout(pool, livePool), instancesDelay),
+				RolloutIsFollowed: followsInstances,
+				KeepsVersion:      pool.keepsVersion(),
 				OnlyUnblocked:     pool.isOnlyUnblocked(),
 				ExistsOnBothSides: pool.Effect == Changed || pool.Effect == Unblocked,
 				PausedByDesign:    pausedByDesign[ref],
@@ -123,8 +130,12 @@ type Result struct {
 type PoolArrival struct {
 	// Delay is zero once the change has arrived.
 	Delay propagation.Delay
-	// RolloutDelay is set if the change has arrived, but the rollout that it must cause has not begun.
+	// RolloutDelay is set if the change has arrived, but the rollout that it must cause has not shown itself.
 	RolloutDelay propagation.Delay
+	// RolloutIsFollowed is true if RolloutDelay says when a MachinePool's rollout has reached its instances.
+	RolloutIsFollowed bool
+	// KeepsVersion is true if the change is known to leave the pool's Kubernetes version alone.
+	KeepsVersion bool
 	// OnlyUnblocked is true if the change does not roll the pool, but may unblock an earlier rollout.
 	OnlyUnblocked bool
 	// ExistsOnBothSides is true if the change neither creates nor deletes the pool.
@@ -139,6 +150,8 @@ func (a PoolArrival) combinedWith(b PoolArrival) PoolArrival {
 	return PoolArrival{
 		Delay:             cmp.Or(a.Delay, b.Delay),
 		RolloutDelay:      cmp.Or(a.RolloutDelay, b.RolloutDelay),
+		RolloutIsFollowed: a.RolloutIsFollowed || b.RolloutIsFollowed,
+		KeepsVersion:      a.KeepsVersion || b.KeepsVersion,
 		OnlyUnblocked:     a.OnlyUnblocked || b.OnlyUnblocked,
 		ExistsOnBothSides: a.ExistsOnBothSides || b.ExistsOnBothSides,
 		PausedByDesign:    a.PausedByDesign || b.PausedByDesign,
@@ -157,6 +170,8 @@ type poolProgress struct {
 	reaction reaction
 	// rollout is used for a NodePool that must roll although its own spec does not change.
 	rollout rolloutStart
+	// instances is used for a MachinePool that must roll.
+	instances instanceRollout
 }
 
 func (f *Follower) progressOf(e *edit) *editProgress {

@@ -67,11 +67,7 @@ func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 		return History{}, err
 	}
 
-	atHead, readable := objects[e.ref]
-	manifests := atHead.objects // one for each management cluster that gets the object
-	lacksNewValues := func(o *model.Object) bool { return !e.hasNewValuesIn(o) }
-	isCommitted := readable && !atHead.absent && !slices.ContainsFunc(manifests, lacksNewValues)
-	if !isCommitted {
+	if isCommitted := objects.haveNewValuesOf(e); !isCommitted {
 		h.Head = Commit{}
 		h.Later = nil
 	}

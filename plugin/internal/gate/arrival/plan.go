@@ -44,8 +44,10 @@ type Pool struct {
 
 	// edits are the changed fields of the Definition, and then those of the objects that it depends on.
 	edits []*edit
-	// rolls is true if `check` is certain that the change starts a rollout.
-	rolls bool
+	// rolls is true if `check` is certain that the change starts a rollout, and mayRoll if it cannot rule one out.
+	rolls, mayRoll bool
+	// rollsOnlyForVersion is true if `check` names no cause of that rollout other than a version.
+	rollsOnlyForVersion bool
 	// manifests are those of the definition and of the Cluster after the change.
 	manifests []*model.Object
 	// arrivalUnobservable is true if nothing that changes the pool can be compared with the cluster, as for a Secret.

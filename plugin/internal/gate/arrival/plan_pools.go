@@ -89,6 +89,8 @@ func (p *planner) attributeEdits(dependencies []model.Reference, mgmt *pipeline.
 func (p *planner) newPool(predicted *rollout.Rollout, mgmt *pipeline.Scope, outcome *apply.Outcome) *Pool {
 	startsRollout := predicted.Rolls == rollout.Yes && !predicted.UnderWay
 	pool := &Pool{Definition: verdict.DefinitionOf(predicted), Kind: predicted.Kind, Entry: predicted.Pool, rolls: startsRollout}
+	pool.mayRoll = predicted.Rolls != rollout.No
+	pool.rollsOnlyForVersion = !slices.ContainsFunc(predicted.Because, func(c rollout.Cause) bool { return !strings.HasSuffix(c.Path, ".version") })
 	name := predicted.Cluster
 	if outcome != nil && len(outcome.Old) > 0 {
 		name = cmp.Or(name, outcome.Old[0].Find("spec", "clusterName").Text())

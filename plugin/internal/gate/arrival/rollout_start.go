@@ -97,7 +97,8 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 		}
 	}
 
-	if start.state == rolloutSeen || !p.mustRoll(pool, live) {
+	isPaused := poolspec.PauseOf(live.Object, nil, p.input.Now).Active()
+	if start.state == rolloutSeen || isPaused || !p.mustRoll(pool, live) {
 		return propagation.Delay{}
 	}
 	return propagation.Delay{
@@ -119,7 +120,7 @@ func (p *Pool) rollsWithoutNewGeneration() bool {
 // mustRoll reports whether the prediction, which was made from the manifests, holds for the live pool.
 func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
 	nodes, _ := live.Find("status", "replicas").Int()
-	if nodes == 0 || isDeleting(live.Object) || poolspec.PauseOf(live.Object, nil, p.input.Now).Active() {
+	if nodes == 0 || isDeleting(live.Object) {
 		return false
 	}
 

@@ -49,11 +49,35 @@ func (e *edit) scalesOrUpgrades(p *Pool) bool {
 		case entryPath != nil && !p.hasEntryAt(entryPath): // a field of another pool
 		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
 			return true
-		case rest == "version", rest == "topology.version", rest == "template.spec.version":
+		case f.isVersion():
 			return true
 		}
 	}
 	return false
+}
+
+func (f field) isVersion() bool {
+	_, rest := f.splitAtTopologyEntry()
+	return rest == "version" || rest == "topology.version" || rest == "template.spec.version"
+}
+
+// versionEdit finds the edited Kubernetes version in the pool's own object, or in its Cluster's topology.
+func (p *Pool) versionEdit() (_ field, found bool) {
+	for _, e := range p.edits {
+		for _, f := range e.fields {
+			entryPath, _ := f.splitAtTopologyEntry()
+			if e.ref == p.Definition && f.isVersion() && (entryPath == nil || p.hasEntryAt(entryPath)) {
+				return f, true
+			}
+		}
+	}
+	return field{}, false
+}
+
+// keepsVersion reports whether the change neither edits the version of a pool, nor may release an earlier upgrade.
+func (p *Pool) keepsVersion() bool {
+	_, editsVersion := p.versionEdit()
+	return (p.Effect == Changed || p.Effect == Unblocked) && !editsVersion && !p.mayRoll
 }
 
 // hasEntryAt reports whether a path may lead to the pool's entry in a topology. An index may be that of any worker.

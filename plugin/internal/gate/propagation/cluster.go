@@ -21,7 +21,7 @@ import (
 //
 // Any other pool has only the last step. The zero Delay, whose stage is Arrived, means that a step is done.
 func (t *poll) traceClusterPools(ctx context.Context, list []Pool) error {
-	if err := t.fetchMissing(ctx, lists.Map(list, instanceGroupOf)); err != nil {
+	if err := t.fetchMissing(ctx, lists.Map(list, InstanceGroupOf)); err != nil {
 		return err
 	}
 	var topologyPools []topologyPool
@@ -104,7 +104,7 @@ func (t *poll) poolSpecDelay(p Pool) Delay {
 	if done, ok := p.Get("status", "observedGeneration").Int(); ok && done < generation(p.Object) {
 		unfinished = newDelay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
-	d := firstDelay(unseen, unfinished, t.instanceGroupDelay(p), t.unreportedVersionDelay(p))
+	d := firstDelay(unseen, unfinished, t.instanceGroupDelay(p), t.unreportedVersionDelay(p), t.managedControlPlaneDelay(p))
 	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.input.Now).Active() {
 		return markPaused(d)
 	}

@@ -11,7 +11,7 @@
 //     of the control plane is due or running, and operatorGracePeriod has passed.
 //   - of an instance group without observedGeneration, when all its instances are new. If some
 //     changed before the first poll, the last one may be new already, so it gets only twice the
-//     time that the slowest before it took.
+//     time that the slowest before it took. If `check` predicts the rollout, package arrival decides instead.
 //
 // Where there is no sign and nothing to compute, the controller is given a fixed time, from the API
 // server's timestamp of the edit.

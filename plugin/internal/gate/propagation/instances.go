@@ -16,27 +16,32 @@ import (
 // healthy between two replacements. Only the list of instances shows what happens:
 //
 //	spec.providerIDList  Conclusion
-//	a, b                 The group was just edited. The provider gets providerGracePeriod to begin.
-//	b, c                 It is replacing instances, and gets instanceTimeout for the next one.
+//	a, b                 The group was just edited. The provider gets ProviderGracePeriod to begin.
+//	b, c                 It is replacing instances, and gets InstanceTimeout for the next one.
 //	c, d                 No original instance is left, so the edit has arrived.
 const (
-	// providerGracePeriod is how long a provider gets to begin after an edit.
-	providerGracePeriod = 2 * time.Minute
-	// instanceTimeout is how long it gets for each further instance.
-	instanceTimeout = 10 * time.Minute
+	// ProviderGracePeriod is how long a provider gets to begin after an edit.
+	ProviderGracePeriod = 2 * time.Minute
+	// InstanceTimeout is how long it gets for each further instance.
+	InstanceTimeout = 10 * time.Minute
 	// minInstanceTimeout allows for the interval between two polls.
 	minInstanceTimeout = 10 * time.Second
 )
 
+// LongestRefresh is how long a provider may take to replace so many instances.
+func LongestRefresh(instances int) time.Duration {
+	return ProviderGracePeriod + time.Duration(instances)*InstanceTimeout
+}
+
 // instanceGroupDelay says why an edit of a pool's instance group is not finished.
 func (t *poll) instanceGroupDelay(p Pool) Delay {
-	group := t.find(instanceGroupOf(p))
+	group := t.find(InstanceGroupOf(p))
 	switch {
 	case group == nil:
 		return Delay{}
 	case reportsGeneration(group):
 		return observedGenerationDelay(group)
-	case wasNeverEdited(group):
+	case wasNeverEdited(group), p.RolloutIsFollowed:
 		return Delay{}
 	}
 	instances := lists.SortedUnique(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
@@ -76,8 +81,8 @@ func (t *poll) refreshDelay(group *model.Object, r *instanceRefresh) Delay {
 	if replacing && remaining == 0 {
 		return Delay{}
 	}
-	if !replacing && t.input.Now.Sub(r.editedAt) < providerGracePeriod {
-		return newGracePeriodDelay(providerGracePeriod, group, "it was just edited; waiting up to %s for the provider to start replacing instances", providerGracePeriod)
+	if !replacing && t.input.Now.Sub(r.editedAt) < ProviderGracePeriod {
+		return newGracePeriodDelay(ProviderGracePeriod, group, "it was just edited; waiting up to %s for the provider to start replacing instances", ProviderGracePeriod)
 	}
 
 	timeout := r.nextInstanceTimeout(remaining)
@@ -107,19 +112,18 @@ func (t *poll) refreshAtFirstPoll(group *model.Object, instances []string) *inst
 	r := newRefresh(group, instances, t.input.Now)
 
 	// A change after the longest possible refresh comes from an autoscaler or a repair.
-	listChangedAt := instancesListedAt(group)
-	longestRefresh := providerGracePeriod + time.Duration(len(instances))*instanceTimeout
+	listChangedAt := InstancesListedAt(group)
 	changedSinceEdit := !listChangedAt.IsZero() && !listChangedAt.Before(r.serverEditTime)
-	if changedSinceEdit && listChangedAt.Sub(r.serverEditTime) < longestRefresh {
+	if changedSinceEdit && listChangedAt.Sub(r.serverEditTime) < LongestRefresh(len(instances)) {
 		r.beganBeforeFirstPoll = true
 		r.changedAt = earlier(listChangedAt, t.input.Now)
 		return r
 	}
 
 	// The grace period is already over, so no delay will mention this assumption.
-	if age := t.input.Now.Sub(r.editedAt); age >= providerGracePeriod && age < instanceTimeout {
+	if age := t.input.Now.Sub(r.editedAt); age >= ProviderGracePeriod && age < InstanceTimeout {
 		t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s: no instance was replaced within %s of its edit, so it is assumed that none will be",
-			group.Kind, group.Namespace, group.Name, providerGracePeriod))
+			group.Kind, group.Namespace, group.Name, ProviderGracePeriod))
 	}
 	return r
 }
@@ -136,7 +140,7 @@ func (r *instanceRefresh) observe(instances []string, now time.Time) {
 	previous := r.latest
 	r.latest = instances
 	// A change long after the edit comes from an autoscaler or a repair.
-	active := now.Sub(r.editedAt) < instanceTimeout || now.Sub(r.changedAt) < instanceTimeout
+	active := now.Sub(r.editedAt) < InstanceTimeout || now.Sub(r.changedAt) < InstanceTimeout
 	if !active || slices.Equal(instances, previous) {
 		return
 	}
@@ -159,21 +163,21 @@ func countIn(instances, others []string) int {
 func (r *instanceRefresh) nextInstanceTimeout(remaining int) time.Duration {
 	// One instance of the first poll was most likely new already, and will stay. So wait only briefly for the last.
 	if r.beganBeforeFirstPoll && remaining == 1 && r.longestInterval > 0 {
-		return min(max(2*r.longestInterval, minInstanceTimeout), instanceTimeout).Round(time.Second)
+		return min(max(2*r.longestInterval, minInstanceTimeout), InstanceTimeout).Round(time.Second)
 	}
-	return instanceTimeout
+	return InstanceTimeout
 }
 
-// instanceGroupOf names the instance group of a MachinePool. Other pools have none.
-func instanceGroupOf(p Pool) model.Reference {
+// InstanceGroupOf names the instance group of a MachinePool. Other pools have none.
+func InstanceGroupOf(p Pool) model.Reference {
 	if p.GroupKind() != pools.MachinePoolKind {
 		return model.Reference{}
 	}
 	return referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))
 }
 
-// instancesListedAt is when the provider last wrote the ids of the instances, zero if that is not recorded.
-func instancesListedAt(group *model.Object) time.Time {
+// InstancesListedAt is when the provider last wrote the ids of the instances, zero if that is not recorded.
+func InstancesListedAt(group *model.Object) time.Time {
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		if entry.Get("fieldsV1", "f:spec", "f:providerIDList").Present() {
 			return entry.Get("time").Time()

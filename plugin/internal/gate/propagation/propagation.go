@@ -16,6 +16,11 @@ import (
 type Pool struct {
 	*model.Object
 	Cluster string
+	// MayUpgradeUnseen is true if a MachinePool's version may have been edited, and nothing shows which one its
+	// machines run.
+	MayUpgradeUnseen bool
+	// RolloutIsFollowed is true if the caller itself waits for a MachinePool's rollout, so that no fixed time applies.
+	RolloutIsFollowed bool
 }
 
 // Fetch reads single objects, in the given API versions where there are any. It omits those that are

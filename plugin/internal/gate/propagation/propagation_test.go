@@ -57,7 +57,7 @@ func stageAt(t *testing.T, tracer *Tracer, after time.Duration, texts ...string)
 	for _, text := range texts {
 		all = append(all, object(t, text))
 	}
-	in := Input{Snapshot: model.NewBuilder().Snapshot().With(all...), Now: noon.Add(after), Pools: []Pool{{all[0], "shop"}}}
+	in := Input{Snapshot: model.NewBuilder().Snapshot().With(all...), Now: noon.Add(after), Pools: []Pool{{Object: all[0], Cluster: "shop"}}}
 	in.Fetch = func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
 		return in.Snapshot, nil
 	}
@@ -81,8 +81,8 @@ func TestARefreshThatStopsHalfway(t *testing.T) {
 	var tracer Tracer
 	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, machinePool, group("a, b")))
 	assert.Equal(t, Underway, stageAt(t, &tracer, time.Minute, machinePool, group("b, c")))
-	assert.Equal(t, Underway, stageAt(t, &tracer, instanceTimeout, machinePool, group("b, c")))
-	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+instanceTimeout, machinePool, group("b, c")))
+	assert.Equal(t, Underway, stageAt(t, &tracer, InstanceTimeout, machinePool, group("b, c")))
+	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+InstanceTimeout, machinePool, group("b, c")))
 }
 
 func TestARefreshThatBeganBeforeTheFirstReading(t *testing.T) {

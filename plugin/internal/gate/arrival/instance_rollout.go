@@ -1,0 +1,190 @@
+package arrival
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+)
+
+// The cloud replaces the instances of a MachinePool, and the pool may look Healthy all the while:
+//
+//	10:00  Flux applies a new version to an EKS node group.
+//	10:10  Half of the nodes are new. No object has changed since the edit.
+//	10:20  The update ends, and the provider lists the new instances.
+//
+// A refused update can look the same as the first twenty minutes. So if `check` is certain that the pool
+// rolls, its health counts only once the provider has reported an update, or no old instance is left.
+
+// instanceState says what the polls so far have shown of a MachinePool's predicted rollout.
+type instanceState int
+
+const (
+	instancesNotPolled instanceState = iota
+	// instancesAreOld means that every instance of instanceRollout.before has to be replaced.
+	instancesAreOld
+	// instancesMayBeNew means that the instances changed between the sync and the first poll, so that an
+	// unknown number of them is new already.
+	instancesMayBeNew
+	// instancesUndated means that later writes have hidden whether the pool has rolled since the sync.
+	instancesUndated
+	// instancesRolled means that the rollout is over, or that the pool's health shows the rest of it.
+	instancesRolled
+)
+
+// instanceRollout follows one MachinePool through its predicted rollout.
+type instanceRollout struct {
+	state instanceState
+	// before is from the last poll before the sync, or else from the first poll. previous is from the latest.
+	before, previous instanceRecord
+	// quietSince is when an instance was last replaced. It is used in the state instancesMayBeNew.
+	quietSince time.Time
+	// errorPredatesSync is true if the provider failed before the sync. If no poll was that early, it is true if
+	// the provider has recovered since.
+	errorPredatesSync bool
+}
+
+// rollsInstances reports whether the change is certain to roll an existing MachinePool.
+func (p *Pool) rollsInstances() bool {
+	return p.Kind == pools.MachinePoolKind.Kind && p.rolls && p.Effect == Changed && !p.isOnlyUnblocked()
+}
+
+// awaitInstances returns a delay for a MachinePool whose predicted rollout has not shown itself. isFollowed is
+// false if the pool has no such rollout, or if its health and the fixed times of package propagation decide alone.
+func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.Pool) (_ propagation.Delay, isFollowed bool) {
+	if !pool.rollsInstances() {
+		return propagation.Delay{}, false
+	}
+
+	r := &p.follower.progressOfPool(live).instances
+	current := p.instanceRecordOf(live)
+	if !p.hasEditWithStatus(pool, applied) { // The sync has not begun.
+		*r = instanceRollout{state: instancesAreOld, before: current, previous: current, errorPredatesSync: current.fails}
+		return propagation.Delay{}, false
+	}
+	if r.state == instancesNotPolled {
+		*r = p.rolloutAtFirstPoll(pool, live, current)
+	}
+	r.observe(current, p.input.Now)
+
+	switch {
+	case !p.mustRoll(pool, live), pool.rollsOnlyForVersion && pool.showsEditedVersion(live):
+		return propagation.Delay{}, false
+	case r.state == instancesUndated, pool.rollsUnreported(current): // Nothing can show the rollout, so the fixed times apply.
+		return propagation.Delay{}, false
+	case r.state == instancesRolled:
+		return propagation.Delay{}, true
+	case p.revertsUpdateThatNeverBegan(ctx, pool, r):
+		p.note("%s: the change takes back an update that does not seem to have begun, so wait expects no rollout", displayName(live.Reference()))
+		return propagation.Delay{}, false
+	}
+	return propagation.Delay{Stage: propagation.Underway, Object: live.Kind + "/" + live.Name, Reason: "RolloutNotConfirmed", Message: r.describe(live)}, true
+}
+
+// rolloutAtFirstPoll is for a command that started after the sync. Only timestamps show what has happened since.
+func (p *poll) rolloutAtFirstPoll(pool *Pool, live propagation.Pool, current instanceRecord) instanceRollout {
+	earliest, showsVersion := p.earliestArrival(pool), pool.showsEditedVersion(live)
+	r := instanceRollout{
+		state: current.stateSince(p.latestArrival(pool), showsVersion), before: current, previous: current,
+		quietSince:        slices.MinFunc([]time.Time{current.listedAt, p.input.Now}, time.Time.Compare),
+		errorPredatesSync: !current.readyAt.Before(earliest),
+	}
+	if r.state == instancesAreOld && current.stateSince(earliest, showsVersion) != instancesAreOld {
+		r.state = instancesUndated
+	}
+	if r.state == instancesMayBeNew || r.state == instancesUndated {
+		p.note("%s: it is unknown which instances are older than the change, because this command started after the sync", displayName(live.Reference()))
+	}
+	return r
+}
+
+// stateSince says what the timestamps of one poll show of a rollout that a sync has caused.
+func (r instanceRecord) stateSince(synced time.Time, showsVersion bool) instanceState {
+	blocks := provider.BlocksDuringUpdate(r.group.Kind)
+	switch {
+	case r.hasUpdateCondition() && !r.updatedAt.Before(synced):
+		return instancesRolled
+	case r.hasUpdateCondition(), r.listedAt.Before(synced): // Without an update, only scaling has changed the instances.
+		return instancesAreOld
+	case blocks && r.listedAt.Sub(synced) < propagation.ProviderGracePeriod: // The reconcile that began the update wrote the list.
+		return instancesAreOld
+	case blocks && !r.fails, showsVersion:
+		return instancesRolled
+	case r.listedAt.Sub(synced) >= propagation.LongestRefresh(len(r.instances)): // An autoscaler has overwritten the time.
+		return instancesUndated
+	}
+	return instancesMayBeNew
+}
+
+// latestArrival returns the latest time at which one of a pool's edits can have been applied.
+func (p *poll) latestArrival(pool *Pool) time.Time {
+	times := []time.Time{p.earliestArrival(pool)}
+	for _, e := range pool.edits {
+		if progress := p.follower.progressOf(e); progress.status == applied {
+			for _, f := range e.fields { // Nobody owns a removed field.
+				times = append(times, cmp.Or(f.lastWritten(progress.lastSeen.live), lastApplyTime(progress.lastSeen.live)))
+			}
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
+}
+
+// observe moves the state on after a poll that followed the sync.
+func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
+	if current.version != r.previous.version {
+		// A topology passes a version on only after its control plane has it, so earlier signs had other causes.
+		r.state, r.before = instancesAreOld, r.previous
+	}
+	old := current.countAlsoIn(r.before)
+	if old < r.previous.countAlsoIn(r.before) {
+		r.quietSince = now
+	}
+	r.previous = current
+
+	reportsUpdate := current.isUpdating || current.updatedAt.After(r.before.updatedAt)
+	allAreNew := old == 0 && len(current.instances) > 0
+	hasSettled := r.state == instancesMayBeNew && now.Sub(r.quietSince) >= propagation.InstanceTimeout
+	if reportsUpdate || allAreNew || hasSettled {
+		r.state = instancesRolled
+	}
+}
+
+// showsEditedVersion reports whether the change edits the pool's version, and the pool's health shows which
+// machines have it.
+func (p *Pool) showsEditedVersion(live propagation.Pool) bool {
+	_, editsVersion := p.versionEdit()
+	return editsVersion && !live.MayUpgradeUnseen
+}
+
+// rollsUnreported reports whether the cloud rolls the pool for an edit of its control plane, such as a new network
+// mode of AKS. The pool's provider takes no part in that, and the instances may keep their names.
+func (p *Pool) rollsUnreported(current instanceRecord) bool {
+	editsPool := func(e *edit) bool { return e.ref == p.Definition || e.ref == current.group }
+	return current.hasUpdateCondition() && !slices.ContainsFunc(p.edits, editsPool)
+}
+
+// describe says what the command waits for, and where to look if that does not happen.
+func (r *instanceRollout) describe(live propagation.Pool) string {
+	current := r.previous
+	old := fmt.Sprintf("%d of %d instances", current.countAlsoIn(r.before), len(current.instances))
+	whereToLook := "if this lasts, look at the pool in the cloud, the provider's log, and the Events: " +
+		shell.Command("kubectl describe %s %s -n %s", strings.ToLower(current.group.Kind), current.group.Name, current.group.Namespace) + model.ContextFlag(live.Object)
+
+	switch {
+	case r.state == instancesMayBeNew:
+		return fmt.Sprintf("up to %s may still be replaced, and no status tells whether the rollout has finished; waiting up to %s for the next one", old, propagation.InstanceTimeout)
+	case current.hasUpdateCondition():
+		return "the change rolls this pool, but the provider reports no update, and no status tells a finished update from a refused one; " + whereToLook
+	case provider.BlocksDuringUpdate(current.group.Kind):
+		return old + " are from before the change, and the provider shows no progress until the update has finished; " + whereToLook
+	}
+	return old + " are from before the change, and no status tells whether the update is running, finished or refused; " + whereToLook
+}
