@@ -24,6 +24,8 @@ type Content struct {
 	root     model.Value
 	// isFile is true for a file that is not a manifest.
 	isFile bool
+	// olderFile, if set, stands for the text of such a file in an older pin; see older_files.go.
+	olderFile *Entry
 	// unequalFields are the paths that only some renders have.
 	unequalFields []string
 }

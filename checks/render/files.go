@@ -49,7 +49,7 @@ func (out *Output) addFiles(renders [][]File, o Options) {
 }
 
 // mergeFile merges the copies of a file: JSON path by path, and other text word by word. fullyCompared
-// is false if more than single values or words had to be left out.
+// is false if the file as a whole had to be left out.
 func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 	contents := lists.Map(copies, func(f File) []byte { return unpacked(f.Data) })
 	doc, isJSON := mergeJSON(contents, o)
@@ -64,8 +64,8 @@ func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 	return doc, fullyCompared
 }
 
-// mergeTextFile merges the copies of a script. mergeText is enough, and agrees with all stored pins, unless it
-// leaves out a URL, other fields or encoded text together with the secret in it.
+// mergeTextFile merges the copies of a script, as mergeScript does for one in a string. fullyCompared is false
+// if they differ, and no text is left. A note about scripts names a file of which only a part is lost.
 func mergeTextFile(contents [][]byte) (doc Content, fullyCompared bool) {
 	text, fullyCompared := mergeText(contents)
 	// The secrets of a script cannot be identified, so its text is never shown.
@@ -75,14 +75,16 @@ func mergeTextFile(contents [][]byte) (doc Content, fullyCompared bool) {
 	if allEqual(copies) || !all(copies, utf8.ValidString) {
 		return doc, fullyCompared
 	}
-	shared := textMerger{}.mergeScript(copies)
-	if shared.looksInsideWord {
-		return doc.withScriptAt("", shared), true // A note about scripts says what is left out.
+
+	merge := textMerger{}.mergeScript
+	if all(copies, pemBlock.MatchString) {
+		merge = textMerger{}.mergeLines // A file with a chain of certificates keeps those that are the same in all renders.
 	}
-	if shared.incomplete && fullyCompared {
-		doc.Entries[0].script = &script{incomplete: true, olderEntries: slices.Clone(doc.Entries)}
+	shared := merge(copies)
+	if !shared.keepsPartsOfWord {
+		doc.olderFile = olderFileEntry(doc.Entries[0], shared)
 	}
-	return doc, fullyCompared
+	return doc.withScriptAt("", shared), fullyCompared || shared.hasText() || all(copies, isKeyOrCertificate)
 }
 
 func unpacked(data []byte) []byte {
@@ -111,9 +113,8 @@ func mergeJSON(contents [][]byte, o Options) (doc Content, ok bool) {
 	return mergeCopies(copies), true
 }
 
-// mergeText returns the text with a mark for each word in which the renders differ. So "join --token abc"
-// and "join --token xyz" keep "join --token", and a later edit of that part is noticed. Binary data is
-// kept only if all renders agree on all of it.
+// mergeText returns the text with a mark for each word in which the renders differ, where only spaces separate
+// words. Older pins store a digest of that. Binary data is kept only if all renders agree on all of it.
 func mergeText(contents [][]byte) (text string, fullyCompared bool) {
 	if slices.ContainsFunc(contents, func(data []byte) bool { return !utf8.Valid(data) }) {
 		if slices.ContainsFunc(contents, func(data []byte) bool { return !bytes.Equal(data, contents[0]) }) {

@@ -13,6 +13,7 @@ import (
 //   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
 //   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.
 //   - A pin without "scripts: true" may leave out the whole of a script that contains a secret.
+//   - Any pin may have an older digest of a file that contains a secret; see older_files.go.
 //   - A flag such as --open-embedded changes the head's digests, but cannot change the stored ones.
 //
 // The base is what the head is compared with: an earlier output, or only the digests of a pin.
@@ -23,9 +24,14 @@ func (c *Comparison) HeadAgainst(base *Side) *Side {
 	return c.partCoveredBy(base, c.headHashedLike(base))
 }
 
-// headHashedLike chooses between the two hashes of the new output: c.Head, with flags such as --open-embedded,
-// and c.HeadWithoutFlags, with only the options in the RenderPin file. Stored digests normally need the latter.
+// headHashedLike returns the whole new output, with the kind of digests that base has.
 func (c *Comparison) headHashedLike(base *Side) *Side {
+	return c.headWithFlagsOf(base).withFilesHashedLike(base)
+}
+
+// headWithFlagsOf chooses between the two hashes of the new output: c.Head, with flags such as --open-embedded,
+// and c.HeadWithoutFlags, with only the options in the RenderPin file. Stored digests normally need the latter.
+func (c *Comparison) headWithFlagsOf(base *Side) *Side {
 	switch {
 	case c.HeadWithoutFlags == nil:
 		return c.Head // no flag changes the hashes
@@ -41,7 +47,7 @@ func (c *Comparison) headHashedLike(base *Side) *Side {
 // store them. The only sign is that hashing with today's flags reproduces its fingerprint.
 func (c *Comparison) wasPinnedWithSameFlags(pin *Side) bool {
 	head := c.Head.limitedToCasesOf(pin) // a case that was added since then would change the fingerprint
-	return c.partCoveredBy(pin, head).sameFingerprint(pin)
+	return c.partCoveredBy(pin, head.withFilesHashedLike(pin)).sameFingerprint(pin)
 }
 
 // comparedHead returns the head as it is compared with the base, or else with the pin.

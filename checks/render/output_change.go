@@ -16,7 +16,8 @@ const (
 )
 
 func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
-	compared := c.HeadAgainst(earlier) // the head, without what the earlier side does not cover
+	head := c.headHashedLike(earlier)
+	compared := c.partCoveredBy(earlier, head) // the head, without what the earlier side does not cover
 	if len(compared.casesAddedSince(earlier)) > 0 {
 		if compared.limitedToCasesOf(earlier).sameOutputAs(earlier) {
 			return onlyCasesAdded
@@ -24,8 +25,8 @@ func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 		return outputDiffers
 	}
 
-	// HeadAgainst returns a copy only if it has left something out.
-	isWholeHead := compared == c.Head || compared == c.HeadWithoutFlags
+	// partCoveredBy returns a copy only if it has left something out.
+	isWholeHead := compared == head && !head.hasPartlyPinnedFile()
 	switch {
 	case !compared.sameOutputAs(earlier):
 		return outputDiffers

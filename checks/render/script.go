@@ -21,6 +21,8 @@ type script struct {
 	digest string
 	// incomplete is true if more than the secrets may have been left out.
 	incomplete bool
+	// pinLacksText is true for a file in the form of an older pin, if that form drops text beside a secret.
+	pinLacksText bool
 	// olderEntries stand for the string in a pin that does not cover scripts.
 	olderEntries []Entry
 }

@@ -225,32 +225,6 @@ func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
 	}
 }
 
-func TestAnEditInTheWordOfATokenInAFile(t *testing.T) {
-	side := func(script, host string) *Side {
-		files := func(token string) []File {
-			return []File{{Name: "join.sh", Data: []byte(strings.NewReplacer("HOST", host, "TOKEN", token).Replace(script))}}
-		}
-		c := Case{Renders: []Render{nil, nil}, Files: [][]File{files("aaaa"), files("bbbb")}}
-		return NewSide(Version{Number: 1}, nil, []Output{c.Merge(Options{})})
-	}
-
-	t.Run("another field is compared", func(t *testing.T) {
-		const script = `curl -d '{"token":"TOKEN","server":"HOST"}' api`
-		c := &Comparison{Base: side(script, "old-host"), Head: side(script, "new-host")}
-		assert.Equal(t, MissingBump, c.Verdict())
-	})
-	t.Run("other text gets a note, and the fingerprint stays", func(t *testing.T) {
-		head := side("mount user:TOKEN@HOST", "host")
-		pinned := side("mount TOKEN", "").Pinned()
-		c := &Comparison{Head: head, HasPin: true, Pinned: &pinned}
-		assert.Equal(t, OK, c.Verdict())
-		notes := notesOf(c)
-		require.Len(t, notes, 1)
-		assert.Contains(t, notes[0].Because, "file join.sh")
-		assert.Contains(t, notes[0].How, "same dummy value")
-	})
-}
-
 func TestVerifyCoversScriptsAndAcceptsOlderFingerprints(t *testing.T) {
 	cases := func(script string) []Rendered {
 		bundle := func(token string) []byte { return []byte(inField("value", inBase64(inCloudConfig(script+token)))) }

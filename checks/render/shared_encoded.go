@@ -40,7 +40,7 @@ func (m textMerger) mergeEncoded(copies []string) (shared sharedText, isEncoded 
 
 	if shared.hasText() {
 		shared.text = decoded[0].encoding + ":" + shared.digest()
-		shared.looksInsideWord = true
+		shared.keepsPartsOfWord = true
 	} else {
 		shared.text = differenceMark
 	}

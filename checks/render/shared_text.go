@@ -22,8 +22,9 @@ type sharedText struct {
 	text string
 	// incomplete is true if more than the secrets may have been left out.
 	incomplete bool
-	// looksInsideWord is true if a word that differs is a URL, or has encoded text or several fields.
-	looksInsideWord bool
+	// keepsPartsOfWord is true if a word that differs is a URL, or has encoded text or several fields. A value of
+	// one word then keeps the parts that its copies share. Otherwise, such a value is a secret as a whole.
+	keepsPartsOfWord bool
 	// isDocument is true if the whole text is a YAML or JSON document.
 	isDocument bool
 }
@@ -48,9 +49,9 @@ func digestOfText(text string) string { return fmt.Sprintf("%x", sha256.Sum256([
 
 func concatShared(parts []sharedText) sharedText {
 	return sharedText{
-		text:            strings.Join(lists.Map(parts, func(t sharedText) string { return t.text }), ""),
-		incomplete:      slices.ContainsFunc(parts, func(t sharedText) bool { return t.incomplete }),
-		looksInsideWord: slices.ContainsFunc(parts, func(t sharedText) bool { return t.looksInsideWord }),
+		text:             strings.Join(lists.Map(parts, func(t sharedText) string { return t.text }), ""),
+		incomplete:       slices.ContainsFunc(parts, func(t sharedText) bool { return t.incomplete }),
+		keepsPartsOfWord: slices.ContainsFunc(parts, func(t sharedText) bool { return t.keepsPartsOfWord }),
 	}
 }
 
@@ -119,18 +120,26 @@ var (
 	secretsInARow = regexp.MustCompile(`["']*\x00([\s"']*\x00)*["']*`)
 )
 
-// mergeScript merges plain text line by line, and the lines that differ word by word.
+// mergeScript merges plain text. Here and below, * stands for the differenceMark:
+//
+//	first copy    join api:6443 --token=aaaaaa.1111
+//	second copy   join api:6443 --token=aaaaaa.2222
+//	result        join api:6443 --token=*
 func (m textMerger) mergeScript(copies []string) sharedText {
 	if all(copies, isKeyOrCertificate) {
 		return onlySecret
 	}
+	return m.mergeLines(copies)
+}
 
+// mergeLines merges text line by line, and the lines that differ word by word.
+func (m textMerger) mergeLines(copies []string) sharedText {
 	copies = lists.Map(copies, withBlocksAsWords)
 	lines := lists.Map(copies, func(text string) []string { return slices.Collect(strings.Lines(text)) })
 	shared := mergeSequences(lines, m.mergeLine)
 
 	isOneWord := all(copies, func(text string) bool { return len(strings.Fields(text)) <= 1 })
-	if isOneWord && !shared.looksInsideWord {
+	if isOneWord && !shared.keepsPartsOfWord {
 		// The value is a token or a password, in which even a quote or an equals sign is secret.
 		return sharedText{text: differenceMark, incomplete: shared.incomplete}
 	}
@@ -172,6 +181,11 @@ func mergeSequences(copies [][]string, merge mergeFunc) sharedText {
 	return concatShared(parts)
 }
 
+// mergeEnds keeps the items with which all copies begin and end, since those between cannot be paired:
+//
+//	first copy    login red fox --quiet
+//	second copy   login one blue owl --quiet
+//	result        login * --quiet
 func mergeEnds(copies [][]string) sharedText {
 	byLength := func(a, b []string) int { return len(a) - len(b) }
 	longest, shortest := slices.MaxFunc(copies, byLength), len(slices.MinFunc(copies, byLength))

@@ -34,7 +34,7 @@ func (m textMerger) mergeWord(copies []string) sharedText {
 		return sharedText{text: " "} // The padding depends on the length of a secret.
 	}
 	shared := mergeBetween(quote, copies, m.mergeUnquoted)
-	shared.looksInsideWord = shared.looksInsideWord || all(copies, urlSign.MatchString) || furtherField.MatchString(shared.text)
+	shared.keepsPartsOfWord = shared.keepsPartsOfWord || all(copies, urlSign.MatchString) || furtherField.MatchString(shared.text)
 	return shared
 }
 
@@ -45,7 +45,13 @@ func (m textMerger) mergeUnquoted(copies []string) sharedText {
 	return mergeBetween(valueName, copies, m.mergeValue)
 }
 
-// mergeValue merges a part of a word that is a secret as a whole, unless it is a URL or has encoded text.
+// mergeValue merges a part of a word that is a secret as a whole, unless it is a URL or has encoded text. If
+// the copies have different secrets in place of TOKEN, and * stands for the differenceMark, the results are:
+//
+//	a URL                          https://git:TOKEN@host/a   https://git:*@host/a
+//	encoded text                   BASE64 of "join TOKEN"     base64: and the digest of "join *"
+//	encoded text and punctuation   (BASE64)                   the same, in parentheses
+//	anything else                  user:TOKEN@host            *, and incomplete because all copies have "host"
 func (m textMerger) mergeValue(copies []string) sharedText {
 	if all(copies, urlParts.MatchString) {
 		return mergeURL(copies)
@@ -60,7 +66,7 @@ func (m textMerger) mergeValue(copies []string) sharedText {
 		}
 		return onlySecret
 	})
-	if shared.looksInsideWord {
+	if shared.keepsPartsOfWord {
 		return shared
 	}
 	// The punctuation may be a part of a password.

@@ -148,7 +148,7 @@ func (c *Comparison) pinAcceptsWithoutBump() bool {
 
 	// Older pins do not record scripts with a secret, or first lines such as #cloud-config. If nothing else
 	// changes, such a pin still matches, although the user has never accepted this change.
-	base, head := c.Base, c.HeadAgainst(c.Base)
+	base, head := c.Base.withFilesHashedLike(pin), c.HeadAgainst(c.Base).withFilesHashedLike(pin)
 	if !c.Pinned.coversScripts {
 		base, head = base.withoutScripts(), head.withoutScripts()
 	}

@@ -1,0 +1,80 @@
+package render
+
+import (
+	"crypto/sha256"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// Pins up to v0.19.0 hashed most text files with a secret in another form, which splits lines only at spaces:
+//
+//	a render     TOKEN=abc join api:6443
+//	compared     TOKEN=    join api:6443
+//	older pins             join api:6443
+//
+// No field of a pin says which form it has. The two forms never have the same digest, so the pin's digest of
+// the file decides.
+
+// olderFileEntry adds to the result of mergeText what the notes must say about it.
+func olderFileEntry(entry Entry, shared sharedText) *Entry {
+	if lacksText := hasWordBeyond(shared.text, withBlocksAsWords(entry.Value)); lacksText || shared.incomplete {
+		entry.script = &script{incomplete: shared.incomplete, pinLacksText: lacksText, olderEntries: []Entry{entry}}
+	}
+	return &entry
+}
+
+// hasWordBeyond reports whether text has a run of letters and digits more often than other does.
+func hasWordBeyond(text, other string) bool {
+	withoutPunctuation := func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return r
+		}
+		return ' '
+	}
+	return lacksCommonWord(strings.Map(withoutPunctuation, other), []string{strings.Map(withoutPunctuation, text)})
+}
+
+func (e Entry) isPartlyPinnedFile() bool { return e.script != nil && e.script.pinLacksText }
+
+func (s *Side) hasPartlyPinnedFile() bool {
+	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasEntry(Entry.isPartlyPinnedFile) })
+}
+
+// withFilesHashedLike puts each file into its older form if the pin has the digest of that form. It returns s
+// itself if there is no such file.
+func (s *Side) withFilesHashedLike(pin *Side) *Side {
+	if !pin.hasOnlyDigests() || s.sameFingerprint(pin) {
+		return s
+	}
+
+	hasOlderFile := false
+	outputs := lists.Map(s.Outputs, func(o Output) Output {
+		o.Documents = lists.Map(o.Documents, func(doc Content) Content {
+			if doc.olderFile == nil {
+				return doc
+			}
+			older := doc
+			older.Entries, older.olderFile = []Entry{*doc.olderFile}, nil
+			// A pin that lists no documents has only its fingerprint, which has not matched the newer form.
+			if stored := pin.Digests.Documents; len(stored) > 0 && stored[o.Case][doc.Label] != older.digest() {
+				return doc
+			}
+			hasOlderFile = true
+			return older
+		})
+		return o
+	})
+	if !hasOlderFile {
+		return s
+	}
+	return s.withOutputs(outputs)
+}
+
+func (c Content) digest() string {
+	h := sha256.New()
+	c.writeCanonical(h)
+	return formatDigest(h)
+}
