@@ -15,8 +15,8 @@ import (
 //	compared     TOKEN=    join api:6443
 //	older pins             join api:6443
 //
-// No field of a pin says which form it has. The two forms never have the same digest, so the pin's digest of
-// the file decides.
+// A pin with "scripts: true" may have either form. The two never have the same digest, so the pin's digest of the
+// file decides.
 
 // olderFileEntry adds to the result of mergeText what the notes must say about it.
 func olderFileEntry(entry Entry, shared sharedText) *Entry {
@@ -43,13 +43,15 @@ func (s *Side) hasPartlyPinnedFile() bool {
 	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasEntry(Entry.isPartlyPinnedFile) })
 }
 
-// withFilesHashedLike puts each file into its older form if the pin has the digest of that form. It returns s
-// itself if there is no such file.
+// withFilesHashedLike puts each file into its older form if the pin has that form. It returns s itself
+// if there is no such file.
 func (s *Side) withFilesHashedLike(pin *Side) *Side {
 	if !pin.hasOnlyDigests() || s.sameFingerprint(pin) {
 		return s
 	}
 
+	// A pin that lists no documents has only its fingerprint, which has not matched the newer form.
+	mayHaveNewerForm := !pin.mayLackScripts && len(pin.Digests.Documents) > 0
 	hasOlderFile := false
 	outputs := lists.Map(s.Outputs, func(o Output) Output {
 		o.Documents = lists.Map(o.Documents, func(doc Content) Content {
@@ -58,8 +60,7 @@ func (s *Side) withFilesHashedLike(pin *Side) *Side {
 			}
 			older := doc
 			older.Entries, older.olderFile = []Entry{*doc.olderFile}, nil
-			// A pin that lists no documents has only its fingerprint, which has not matched the newer form.
-			if stored := pin.Digests.Documents; len(stored) > 0 && stored[o.Case][doc.Label] != older.digest() {
+			if mayHaveNewerForm && pin.Digests.Documents[o.Case][doc.Label] != older.digest() {
 				return doc
 			}
 			hasOlderFile = true
