@@ -27,6 +27,10 @@ func inputSensitive() Rule {
 			at := v.Block.DefRange()
 			f := newFinding(at, "var."+want.Name, "var.%s is not marked sensitive, so Terraform plans print the bootstrap data, "+
 				"including the token for joining the cluster", want.Name)
+			if in.needsInsensitive(want.Name) {
+				out.Report(withFix(f, "set sensitive = true in the variable block and in each output that reads the variable, and keep the variable out of for_each", nil))
+				return
+			}
 			edits := fix.AddArgument(in.fileOf(at), v.Block, "sensitive", "true")
 			if v.Sensitive != nil {
 				edits = in.replaceEdits(v.Sensitive.Expr.Range(), "true")

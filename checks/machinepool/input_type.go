@@ -30,7 +30,8 @@ func checkInputType(in *Input, want contract.Input, v *module.Variable, out *mod
 	if v.Type == nil {
 		f := newFinding(v.Block.DefRange(), subject, "var.%s has no type, so Terraform does not validate its value", want.Name)
 		edits := fix.AddArgument(in.fileOf(v.Block.DefRange()), v.Block, "type", want.Written)
-		out.Report(withSeverity(withFix(f, "add type = "+want.Written, edits), model.Warning))
+		f = in.withTypeFix(f, "add type = "+want.Written, edits, typeChange{v, cty.DynamicPseudoType, want.Type})
+		out.Report(withSeverity(f, model.Warning))
 		return
 	}
 	at := v.Type.Expr.Range()
@@ -42,6 +43,7 @@ func checkInputType(in *Input, want contract.Input, v *module.Variable, out *mod
 	f := newFinding(at, subject, "")
 	switch {
 	case err != nil:
+		declared = cty.EmptyObject // No read of the variable is known to stay valid.
 		f.Severity = model.Warning
 		f.Message = "lint cannot parse the type of " + subject + ", so it cannot tell whether the type accepts the value that the Cluster API Terraform provider passes"
 	case mismatch != "":
@@ -53,7 +55,7 @@ func checkInputType(in *Input, want contract.Input, v *module.Variable, out *mod
 	default:
 		return
 	}
-	out.Report(withFix(f, "set type = "+want.Written, in.replaceEdits(at, want.Written)))
+	out.Report(in.withTypeFix(f, "set type = "+want.Written, in.replaceEdits(at, want.Written), typeChange{v, declared, want.Type}))
 }
 
 const inputTypeFails = `-- module/variables.tf --

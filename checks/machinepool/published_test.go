@@ -65,7 +65,7 @@ func TestFaultsOfPublished(t *testing.T) {
 				name: "flags of the provider", old: "      reimage_on_manual_upgrade     = false\n      roll_instances_when_required  = false\n", new: "",
 				want: []string{"error module/azure-features", "error pool/labels-roll"},
 			},
-			{name: "rolling upgrades", old: `"Manual"`, new: `"Rolling"`, want: []string{"error pool/bootstrap-rolls", "error pool/labels-roll"}},
+			{name: "rolling upgrades", old: `"Manual"`, new: `"Rolling"`, want: []string{"warning pool/bootstrap-rolls"}},
 			{name: "count not ignored", old: "    ignore_changes        = [instances]\n", new: "", want: []string{"warning pool/autoscaling-ignore-changes"}},
 			{name: "the same name for all versions", old: "    version = var.kubernetes_version\n", new: "", want: []string{"error pool/version-no-roll"}},
 			{name: "tags in the name", old: "    spot    = var.spot\n", new: "    spot    = var.spot\n    tags    = var.captf_tags\n", want: []string{"warning pool/unexpected-roll"}},

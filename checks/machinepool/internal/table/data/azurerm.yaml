@@ -65,12 +65,13 @@ resources:
     - {argument: upgrade_mode, in: [Manual], default: Manual}
     - {feature: virtual_machine_scale_set.roll_instances_when_required, default: "true"}
     - {feature: virtual_machine_scale_set.reimage_on_manual_upgrade, default: "true", unknown: true}
-  - arguments: [custom_data, user_data, source_image_id, source_image_reference, sku]
+  - arguments: [user_data, source_image_id, source_image_reference, sku]
     name: upgrade of the instances
     at: upgrade_mode
     needs:
     - {argument: upgrade_mode, in: [Automatic, Rolling], default: Manual}
-  - arguments: [extension, network_interface, os_disk, data_disk, boot_diagnostics, admin_ssh_key, secret, extensions_time_budget]
+  # New custom data reaches an instance only when that is reimaged, which these modes are not known to do.
+  - arguments: [custom_data, extension, network_interface, os_disk, data_disk, boot_diagnostics, admin_ssh_key, secret, extensions_time_budget]
     name: update of the instances
     at: upgrade_mode
     unverified: true
