@@ -14,6 +14,8 @@ type ScaleDown struct {
 	FromAtMost int
 	// WithRollout is true if the change may also replace the machines that stay.
 	WithRollout bool
+	// OnlyLarge is true if the only risk is that IsLargeScaleDown holds.
+	OnlyLarge bool
 	// Holder is the object that has the new size, and Position is the edit that sets it.
 	Holder   model.Reference
 	Position model.Position
@@ -30,3 +32,11 @@ type FormerScaleDown struct {
 
 // MayKeepAllMachines reports whether the pool's real size is unknown, so that it may be small enough already.
 func (s *ScaleDown) MayKeepAllMachines() bool { return s.From == nil && (s.To == nil || *s.To > 0) }
+
+// IsLargeScaleDown reports whether a pool loses more than half of its machines, and more than five, as when a
+// typing error turns 30 into 3.
+func IsLargeScaleDown(from, to int) bool {
+	const mostInSmallPool = 5
+	lost := from - to
+	return lost > to && lost > mostInSmallPool
+}

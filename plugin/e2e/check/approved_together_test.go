@@ -128,6 +128,30 @@ func TestApprovedCommitsInOneRange(t *testing.T) {
 	}
 }
 
+func TestAnApprovalCoversOnlyTheLargeScaleDownThatItShowed(t *testing.T) {
+	upgradeTo := func(replicas string) textEdit {
+		return textEdit{"v1.32.0", "v1.32.1", "replicas: 30", "replicas: " + replicas}
+	}
+	for name, tc := range map[string]struct {
+		approved, later textEdit
+		code            int
+	}{
+		"a rollout, and then a typing error":    {upgradeTo("30"), textEdit{"replicas: 30", "replicas: 3"}, 1},
+		"a rollout, and then a small reduction": {upgradeTo("30"), textEdit{"replicas: 30", "replicas: 20"}, 0},
+		"a small reduction that grows":          {upgradeTo("20"), textEdit{"replicas: 20", "replicas: 2"}, 1},
+		"a large one":                           {upgradeTo("12"), nil, 0},
+		"a large one that grows":                {upgradeTo("12"), textEdit{"replicas: 12", "replicas: 1"}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterManifests(t, strings.Replace(meadowPool, "replicas: 3", "replicas: 30", 1))
+			tc.approved.write(t)
+			approveWorkTree(t)
+			tc.later.write(t)
+			gateSince(t, "HEAD", tc.code)
+		})
+	}
+}
+
 func TestUpdatedApprovalStaysUsedUp(t *testing.T) {
 	for name, omitted := range map[string]string{"a new entry": "", "an entry without a generation": markerLines + "|" + generationLine} {
 		t.Run(name, func(t *testing.T) {

@@ -29,9 +29,11 @@ func (e Entry) WithoutMarker() Entry {
 	return e
 }
 
-// HasInputs reports whether the entry lists any manifest or other input. The marker and a pool's owner are none.
+// HasInputs reports whether the entry lists any manifest or other input. A source that says what the report showed is none.
 func (e Entry) HasInputs() bool {
-	return slices.ContainsFunc(e.Sources, func(s Source) bool { return !isMarker(s) && !isOriginalDigest(s) && s.Object != ownerName })
+	return slices.ContainsFunc(e.Sources, func(s Source) bool {
+		return !isMarker(s) && !isOriginalDigest(s) && s.Object != ownerName && s.Object != noLargeScaleDown.Object
+	})
 }
 
 // Unmarked returns a copy of the matcher that sees only the entries without the marker. Ask it about a

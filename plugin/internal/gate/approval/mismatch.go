@@ -12,6 +12,10 @@ func (s Subject) Mismatch(stored Entry, insideCluster bool) string {
 	if stored.Digest == s.Entry().Digest {
 		return s.mismatchDespiteSameDigest(stored, insideCluster)
 	}
+	if s.mayHaveShownScaleDown(stored) {
+		s.scaleDown = nil
+		return s.Mismatch(stored, insideCluster)
+	}
 	return s.mismatchOfSources(stored, insideCluster)
 }
 

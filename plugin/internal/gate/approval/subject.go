@@ -39,8 +39,9 @@ type Subject struct {
 	// upgrade identifies the controller upgrade that rolls the pool, if there is one.
 	upgrade string
 	// scaleDown is the lower size that needs an approval, if there is one.
-	scaleDown  *poolspec.ScaleDown
-	ownerState OwnerState
+	scaleDown   *poolspec.ScaleDown
+	isLargePool bool
+	ownerState  OwnerState
 	// sizes returns the replicas and the autoscaling maximum of the pool, as far as they are known.
 	sizes func() []int
 }
@@ -60,6 +61,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
 		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collectWithKubectlReading(r) }),
 	}
+	s.isLargePool = isLargePool(r, getObject(m.Change.Base, definitionOf(r)))
 	if m.OwnerState != nil {
 		s.ownerState = m.OwnerState(r)
 	}
@@ -143,7 +145,7 @@ func (s Subject) Entry() Entry {
 	for _, supplement := range s.allSupplements() {
 		e.Sources = append(e.Sources, supplement.source())
 	}
-	e.Sources = append(e.Sources, s.ownerState.sources()...)
+	e.Sources = slices.Concat(e.Sources, s.ownerState.sources(), s.sizeSources())
 	e.Digest = hash(parts...)
 	return s.withScaleDown(e).withMarker()
 }

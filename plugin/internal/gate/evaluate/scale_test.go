@@ -41,6 +41,27 @@ func TestFewerMachines(t *testing.T) {
 	})
 }
 
+func TestALargeScaleDown(t *testing.T) {
+	const warning = "warning rollout/scale-down"
+	from := func(manifests, written, before, after string) sides {
+		return replacing(synced(with(manifests, written, "replicas: "+before), ""), "replicas: "+before, "replicas: "+after)
+	}
+	passes := func(change sides) scenario { return scenario{change: change, option: gatingScaleDown, omits: warning} }
+	blocked := func(text string, change sides) scenario {
+		return scenario{change: change, option: gatingScaleDown, says: warning + "...more than half", blocked: text}
+	}
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"exactly half":              passes(from(web, "replicas: 3", "30", "15")),
+		"more than half":            blocked("scaled down from 30 to 14", from(web, "replicas: 3", "30", "14")),
+		"five machines":             passes(from(web, "replicas: 3", "6", "1")),
+		"six machines":              blocked("scaled down from 7 to 1", from(web, "replicas: 3", "7", "1")),
+		"a NodePool":                blocked("scaled down from 30 to 3", from(nodePool, "replicas: 3", "30", "3")),
+		"a topology entry":          blocked("scaled down from 40 to 4", from(topologyCluster, "replicas: 4", "40", "4")),
+		"a MachineSet":              blocked("scaled down from 30 to 3", from(workers("MachineSet", "", "3", "Docker"), "replicas: 3", "30", "3")),
+		"only a warning by default": {change: from(web, "replicas: 3", "30", "3"), says: warning + "...from 30 to 3"},
+	})
+}
+
 func gatingScaleDown(o *evaluate.Options) { o.GateScaleDown = true }
 
 func TestAnAutoscaledPoolHasAnUnknownSize(t *testing.T) {

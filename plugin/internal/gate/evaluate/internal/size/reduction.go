@@ -20,7 +20,7 @@ import (
 //	maximum 9     maximum 9, replicas: 3  not known         yes
 //
 // If both the replicas and the maximum are lowered, the one that leaves fewer machines counts.
-// Stored approvals record this result, so further risks belong in withAutoscalerRisks.
+// Stored approvals record this result, so further risks belong in withAutoscalerRisks or Reader.ScaleDown.
 func compareSizes(before, after size, controlPlane bool) reduction {
 	byReplicas, byMaximum := lowerReplicas(before, after, controlPlane), lowerMaximum(before, after)
 	maximumIsLower := byMaximum.shrinks() && byMaximum.newSize < byReplicas.newSize
@@ -45,6 +45,9 @@ type reduction struct {
 }
 
 func (r reduction) shrinks() bool { return r.machines > 0 || r.warning != "" }
+
+// oldSize equals newSize if the number of machines is not known.
+func (r reduction) oldSize() int { return r.newSize + r.machines }
 
 // lowerReplicas finds a value of replicas that is, or may be, below the pool's size.
 func lowerReplicas(before, after size, controlPlane bool) reduction {

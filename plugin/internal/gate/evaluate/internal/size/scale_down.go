@@ -2,6 +2,7 @@ package size
 
 import (
 	"cmp"
+	"fmt"
 
 	"k8s.io/utils/ptr"
 
@@ -37,6 +38,10 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	}
 
 	change := s.withAutoscalerRisks(r, before, after, compareSizes(before, after, isControlPlane(r)))
+	onlyLarge := change.warning == "" && s.isLarge(r, change)
+	if onlyLarge {
+		change.warning = fmt.Sprintf("the pool is scaled from %d to %d, which deletes more than half of its machines", change.oldSize(), change.newSize)
+	}
 	if change.warning == "" {
 		return change.machines, nil
 	}
@@ -44,12 +49,22 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	// change.field is the lowered size, and change.holder the object that has that field.
 	warning := delivery.ScaleDown(after.object, change.field, r, change.warning, change.advice)
 	warning.Position = change.holder.At(change.field)
-	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position}
+	scaleDown := poolspec.ScaleDown{To: &change.newSize, OnlyLarge: onlyLarge, Holder: change.holder.Reference(), Position: warning.Position}
 	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
 	if former := formerScaleDown(r, before, after); !former.Reported || former.To != change.newSize {
 		scaleDown.Former = &former
 	}
 	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown}
+}
+
+// isLarge reports whether a pool loses most of its machines. One that has only drifted from an idle HelmRelease
+// loses none, because nothing writes its replicas.
+func (s *Reader) isLarge(r *rollout.Rollout, change reduction) bool {
+	if !poolspec.IsLargeScaleDown(change.oldSize(), change.newSize) {
+		return false
+	}
+	outcome := s.mgmt.OutcomeOfPool(r)
+	return outcome == nil || !outcome.IsInIdleRelease()
 }
 
 // formerScaleDown repeats the comparison of releases up to v0.12.0, which took the written numbers for real.

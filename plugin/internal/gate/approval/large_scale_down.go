@@ -1,0 +1,39 @@
+package approval
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// Releases up to v0.19.0 asked for no approval when a pool went from 30 machines to 3. If the pool also rolled,
+// their report showed the smaller size, but the entry did not record it. Such an entry stays valid. A new entry for
+// the rollout alone must not cover a later typing error, so it has this source, outside Entry.Digest.
+var noLargeScaleDown = Source{Object: "no large scale-down", Digest: hash("no large scale-down")}
+
+// isLargePool reports whether a scale-down of a pool could be large. Its definition in the base may be nil.
+func isLargePool(r rollout.Rollout, inBase *model.Object) bool {
+	r.Most = 0 // An autoscaled pool has other risks, which all releases record.
+	sizes := sizesOf(r, inBase)
+	if r.Machines != nil {
+		sizes = append(sizes, *r.Machines)
+	}
+	return slices.ContainsFunc(sizes, func(size int) bool { return poolspec.IsLargeScaleDown(size, 1) })
+}
+
+// sizeSources returns noLargeScaleDown for the rollout of a large pool, unless the entry records a size.
+func (s Subject) sizeSources() []Source {
+	if !s.isLargePool || s.scaleDown != nil || len(s.excerpts()) == 0 {
+		return nil
+	}
+	return []Source{noLargeScaleDown}
+}
+
+// mayHaveShownScaleDown reports whether the pool rolls and has a large scale-down, and an entry says nothing
+// about sizes. The entry then need only match the rollout.
+func (s Subject) mayHaveShownScaleDown(stored Entry) bool {
+	rollsAndShrinks := s.scaleDown != nil && s.scaleDown.OnlyLarge && s.Action != ScaleDown
+	return rollsAndShrinks && stored.Action != ScaleDown && stored.ScaleDownTo == nil && !stored.hasSource(noLargeScaleDown)
+}
