@@ -94,12 +94,18 @@ func newPrecedent(alternative pipeline.Alternative, result mgmtResult, pools []v
 	if len(out.similar) == 0 {
 		return nil
 	}
-	for _, pool := range slices.Concat(alternative.Desired.List(manifest.NodePool, ""), alternative.Base.List(manifest.NodePool, "")) {
-		if !out.omitted[pool.Reference()] {
-			delete(out.omitted, model.Reference{GroupKind: manifest.HostedCluster, Namespace: pool.Namespace, Name: pool.Find("spec", "clusterName").Text()})
+	out.keepClustersOfRemainingPools()
+	return out
+}
+
+// keepClustersOfRemainingPools takes a HostedCluster out of omitted if any of its NodePools stays, because the rules
+// need the cluster to judge that pool.
+func (p *precedent) keepClustersOfRemainingPools() {
+	for _, pool := range slices.Concat(p.Desired.List(manifest.NodePool, ""), p.Base.List(manifest.NodePool, "")) {
+		if !p.omitted[pool.Reference()] {
+			delete(p.omitted, model.Reference{GroupKind: manifest.HostedCluster, Namespace: pool.Namespace, Name: pool.Find("spec", "clusterName").Text()})
 		}
 	}
-	return out
 }
 
 // groupOf returns a key that similar NodePools share. A pool without a group is always judged.
@@ -142,9 +148,16 @@ func (p *precedent) appliesTo(other pipeline.Alternative) bool {
 	return onlyEditsConfigMaps(other) && slices.Equal(editedObjects(p.Alternative), editedObjects(other))
 }
 
+// onlyEditsConfigMaps reports whether each definition is a visible edit of a ConfigMap, which reaches all pools that
+// read it in the same way.
 func onlyEditsConfigMaps(a pipeline.Alternative) bool {
 	return !slices.ContainsFunc(a.Definitions, func(o *apply.Outcome) bool {
-		return o.GroupKind != manifest.ConfigMap || o.Action != apply.Update || !o.WhyMayChange.IsZero() || o.Role == target.ReferenceTarget
+		isEdit := o.GroupKind == manifest.ConfigMap && o.Action == apply.Update
+		// The manifests do not show such a change, so they do not show that similar pools get the same.
+		mayChangeInvisibly := !o.WhyMayChange.IsZero()
+		// Such a definition counts only for the pools whose reference is edited, and groupOf does not compare that.
+		isForSomePools := o.Role == target.ReferenceTarget
+		return !isEdit || mayChangeInvisibly || isForSomePools
 	})
 }
 
