@@ -35,6 +35,8 @@ type objectChange struct {
 	role       kinds.Role
 	relation   relation
 	whyRelated string
+	// isUnknownPart is true if a pool or Cluster refers to the object, but no rule reads the fields of its kind.
+	isUnknownPart bool
 	// renderedBy is a rendered HelmRelease or the like that takes its values or its source from the object.
 	renderedBy string
 	// excluded is true outside the user's selection, and refused if admission refuses the update.

@@ -138,6 +138,7 @@ func (c *objectChange) dispositionOfDeletion() (Disposition, string) {
 
 func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 	feedsPools := c.mayRollReferrers() || c.relation != noRelation
+	isSelectedUnknownPart := c.isUnknownPart && c.referrers != excludedReferrers
 	switch {
 	case c.refused:
 		return Evaluated, "the API server would refuse the update"
@@ -149,6 +150,10 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return c.plainClusterUpdate()
 	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.mayEndPause):
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"
+	case isSelectedUnknownPart && c.mayChangeInvisibly():
+		return Unaccounted, c.hiddenChange
+	case isSelectedUnknownPart && !c.isHarmless():
+		return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
 	case !c.mayChangeInvisibly() && c.isHarmless():
@@ -170,7 +175,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 // mayRollReferrers reports whether the rules evaluate the object through the pools that use it.
 func (c *objectChange) mayRollReferrers() bool {
 	roles := []kinds.Role{kinds.Class, kinds.Template, kinds.Cluster, kinds.InfrastructurePool}
-	return slices.Contains(roles, c.role) || c.relation == configuresNodes
+	return slices.Contains(roles, c.role) && !c.isUnknownPart || c.relation == configuresNodes
 }
 
 // baseShowsAllPools is true if the old state is the live cluster, or a dump of it.

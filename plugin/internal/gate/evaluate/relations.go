@@ -40,6 +40,7 @@ func (r *relations) classify(c *objectChange) {
 	o := c.object()
 	ref := o.Reference()
 	c.role = kinds.RoleOf(ref.GroupKind)
+	c.isUnknownPart = r.isUnknownPart(ref)
 	switch {
 	case kinds.AnyHasKind(r.machineKinds, ref.GroupKind) && !kinds.IsMachineAPIGroup(ref.Group):
 		c.role = kinds.Product
@@ -59,6 +60,22 @@ func (r *relations) classify(c *objectChange) {
 		c.relation = definesParts
 	default:
 		r.classifyByConsumers(c)
+	}
+}
+
+// isUnknownPart reports whether a pool or Cluster refers to an object whose kind has no known role there. Giant
+// Swarm's AWSMachineDeployment stands where a template belongs, but an edit of it replaces the machines.
+func (r *relations) isUnknownPart(ref model.Reference) bool {
+	if role := kinds.RoleOf(ref.GroupKind); role != kinds.Unrelated && role != kinds.Unclassified || !r.isPart(ref) {
+		return false
+	}
+	switch expected := r.referencedParts().RoleOf(ref); expected {
+	case kinds.InfrastructurePool: // The rules compare its fields, and the verdict of the MachinePool is unknown.
+		return false
+	case kinds.InfrastructureCluster: // Only a provider's description says which of its fields are harmless.
+		return true
+	default:
+		return kinds.RoleOfPart(ref.GroupKind) != expected
 	}
 }
 
