@@ -37,7 +37,8 @@ kinds:
     onceSet: [controlPlaneEndpoint]
     filledIn: [controlPlaneEndpoint.host, controlPlaneEndpoint.port]
     pointers:
-      v1beta1: [apiServerPort]
+      v1beta1: [apiServerPort, apiServerFixedIP, apiServerFloatingIP, apiServerLoadBalancer.provider,
+        apiServerLoadBalancer.availabilityZone, apiServerLoadBalancer.flavor]
       v1beta2: [apiServer.port, apiServer.fixedIP, apiServer.floatingIP, apiServer.managedLoadBalancer.provider,
         apiServer.managedLoadBalancer.availabilityZone, apiServer.managedLoadBalancer.flavor, managedRouter, managedNetwork]
     # Without the status, mayBeRefused takes over the edits that only the status can decide.
