@@ -44,10 +44,7 @@ func FindIgnorableFolder(u *Unit, gap Gap) (IgnorableFolder, bool) {
 	for !plainPath.MatchString(dir) { // A folder such as ${{ values.name }} is a part of a larger template.
 		dir = path.Dir(dir)
 	}
-	fromNamedFolder := dir
-	if around := lists.Filter(g.Paths, func(named string) bool { return revision.Within(dir, named) }); len(around) > 0 {
-		fromNamedFolder = strings.TrimPrefix(dir+"/", innermost(around)+"/")
-	}
+	fromNamedFolder := g.fromNamedFolder(dir)
 	if dir == "." || fromNamedFolder == "" || u.leadsToPoolsFrom(dir) || g.isUsedFromOutside(dir) || g.folderMayAffectMachines(dir) {
 		return IgnorableFolder{}, false
 	}
@@ -83,6 +80,28 @@ func (f IgnorableFolder) Advice(gap Gap) Advice {
 	advice.Text = "if nothing installs this folder, leave it out with " + shell.Command("--ignore %s", f.Glob) +
 		" or the setting ignorePaths; otherwise " + strings.Replace(advice.Text, orIgnoreIt, "", 1)
 	return FinalAdvice(advice)
+}
+
+// IgnoreFileAdvice proposes to leave out a file, as in "leave out the archive with --ignore handouts/guest.zip".
+// found is false if no plain glob names the file alone.
+func (g *Graph) IgnoreFileAdvice(what, file string) (advice string, found bool) {
+	glob := g.fromNamedFolder(file)
+	if !g.Tree.IsFile(file) || !plainPath.MatchString(glob) {
+		return "", false
+	}
+	if !strings.Contains(glob, "/") { // A bare name would match in every folder.
+		glob = "./" + glob
+	}
+	return "leave out " + what + " with " + shell.Command("--ignore %s", glob) + " or with the setting ignorePaths, which applies once it is merged", true
+}
+
+// fromNamedFolder returns a path as --ignore matches it. The result is empty for a path that --filename names.
+func (g *Graph) fromNamedFolder(name string) string {
+	around := lists.Filter(g.Paths, func(named string) bool { return revision.Within(name, named) })
+	if len(around) == 0 {
+		return name
+	}
+	return strings.TrimSuffix(strings.TrimPrefix(name+"/", innermost(around)+"/"), "/")
 }
 
 // isUsedFromOutside reports whether a Flux or Argo CD object, a declared release or a unit of another folder reads

@@ -198,5 +198,16 @@ func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 		})
 		r.Own(dir, indirectInputs, nil)
 	}
-	r.AddGap(render.UnsupportedGap("it uses a config management plugin of Argo CD, which is not run"))
+	r.AddGap(pluginGap(r, s, dir))
+}
+
+// pluginGap offers --ignore if the plugin's folder is the whole repository. Every edit of a manifest is then an edit
+// of its input, and --unrelated has no effect, because the pools are in that folder too.
+func pluginGap(r *render.Recipe, s *render.Source, dir string) render.Gap {
+	gap := render.UnsupportedGap("it uses a config management plugin of Argo CD, which is not run")
+	if leaveOut, found := r.Graph.IgnoreFileAdvice("the file that defines the Application", r.Definition().Origin.File); found && s.Own && dir == s.Path(".") {
+		gap.Advice.Remedy = model.Advise("if you know that the plugin creates no machines, " + leaveOut +
+			" (the gate then checks neither the plugin's output nor anything else that this file defines); otherwise " + model.RenderAdvice)
+	}
+	return gap
 }

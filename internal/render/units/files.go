@@ -1,6 +1,7 @@
 package units
 
 import (
+	"errors"
 	"path"
 	"slices"
 
@@ -42,7 +43,19 @@ func unparsedFileGap(g *render.Graph, file string, parsed *manifest.File) render
 	if isTemplateOrArchive && !isNamedByUser {
 		gap.Cause = render.Unavailable
 	}
+	if errors.Is(parsed.Err.Err, revision.ErrEncrypted) {
+		gap.Advice.Remedy = model.Advise(encryptedArchiveAdvice(g, file))
+	}
 	return gap
+}
+
+func encryptedArchiveAdvice(g *render.Graph, file string) string {
+	const unpackIt = "unpack both revisions outside the repository, and " + model.CompareRenderedAdvice
+	leaveOut, found := g.IgnoreFileAdvice("the archive", file)
+	if !found {
+		return unpackIt
+	}
+	return "if you know that its content affects no machines, " + leaveOut + " (the gate then passes every change of this file); otherwise " + unpackIt
 }
 
 func planKustomizeFolder(r *render.Recipe, file string) {

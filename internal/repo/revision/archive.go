@@ -24,6 +24,9 @@ const (
 
 var errArchiveTooLarge = fmt.Errorf("it contains more than %d MiB or %d files; unpack it and name the folder", MaxArchiveBytes>>20, MaxArchiveFiles)
 
+// ErrEncrypted is the error for a member of a zip archive that has a password.
+var ErrEncrypted = errors.New("the archive is encrypted with a password")
+
 // FromFiles returns a tree of files in memory, by path.
 func FromFiles(files map[string][]byte) *Tree {
 	x := fileIndex{}
@@ -129,7 +132,7 @@ func (u *unpacker) zip(data []byte) error {
 		if f.Mode().Type()&^fs.ModeSymlink != 0 {
 			continue
 		}
-		in, err := f.Open()
+		in, err := OpenZipMember(f)
 		if err != nil {
 			return err
 		}
@@ -138,6 +141,15 @@ func (u *unpacker) zip(data []byte) error {
 		}
 	}
 	return nil
+}
+
+// OpenZipMember is f.Open, which would take the content of an encrypted member for damaged.
+func OpenZipMember(f *zip.File) (io.ReadCloser, error) {
+	const encrypted = 1 << 0 // a general purpose flag of the zip format
+	if f.Flags&encrypted != 0 {
+		return nil, ErrEncrypted
+	}
+	return f.Open()
 }
 
 func (u *unpacker) countAgainstLimits(size int64) error {

@@ -26,7 +26,7 @@ var flagRemedies = []struct {
 		func(_, limit string) []string { return []string{"--max-machines", limit} },
 	},
 	{
-		regexp.MustCompile(startOfAdvice + `(if [^,"\n]+, leave it out with --ignore ([^\s,;"]*[^\s,;".]))`),
+		regexp.MustCompile(startOfAdvice + `(if [^,"\n]+, leave (?:it out|out [^,"\n]+) with --ignore ([^\s,;"]*[^\s,;".]))`),
 		func(_, file string) []string { return []string{"--ignore", strings.Trim(file, "'")} },
 	},
 	{
