@@ -38,9 +38,9 @@ func KeepAdvice(exposed ...*Outcome) string {
 	const lastStep = "; when the change has synced too, remove the protection"
 	switch {
 	case len(annotated) > 0 && !slices.ContainsFunc(annotated, leavesGit):
-		advice += lastStep
+		return "to keep the machines, use three commits (" + advice + lastStep + ")"
 	case len(editedSets) > 0:
-		advice += lastStep + " from " + strings.Join(editedSets, ", ")
+		return "to keep the machines, use three commits (" + advice + lastStep + " from " + strings.Join(editedSets, ", ") + ")"
 	}
 	return "to keep the machines, use two commits (" + advice + ")"
 }

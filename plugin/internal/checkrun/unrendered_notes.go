@@ -1,6 +1,8 @@
 package checkrun
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -22,7 +24,8 @@ func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	return req.Policy.options.RequireComplete && !hasFluxOrArgoObject
 }
 
-// gapNotes gives no advice for a file that is no longer applied, if the report is about the pruning of its objects.
+// gapNotes leaves out a file or folder that a kustomization has stopped listing, if its objects are pruned. The
+// report is about that deletion, so nothing is left to evaluate.
 func gapNotes(gaps []evaluate.Gap, change *pipeline.Change) []model.NotEvaluated {
 	prunedFiles := map[string]bool{}
 	for _, scope := range change.Scopes {
@@ -32,12 +35,11 @@ func gapNotes(gaps []evaluate.Gap, change *pipeline.Change) []model.NotEvaluated
 			}
 		}
 	}
-	return lists.Map(gaps, func(g evaluate.Gap) model.NotEvaluated {
-		note := gapNote(g)
-		if g.Unit.NotApplied && !g.Blocks() && prunedFiles[g.File] {
-			note.How = ""
-		}
-		return note
+	return lists.FilterMap(gaps, func(g evaluate.Gap) (model.NotEvaluated, bool) {
+		wasUnlisted := g.Unit.InBothRevisions() && g.Unit.BaseVersion().NotApplied
+		isNewlyUnlisted := g.Unit.NotApplied && !wasUnlisted && !g.Blocks()
+		isPruned := prunedFiles[g.File] || slices.ContainsFunc(g.Unit.InputFiles, func(name string) bool { return prunedFiles[name] })
+		return gapNote(g), !isNewlyUnlisted || !isPruned
 	})
 }
 

@@ -18,7 +18,7 @@ var notCovered = model.Meta{
 	Title: "The change edits an object of another node manager, such as Karpenter",
 	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener, Crossplane and the ClusterCurator of Advanced Cluster Management replace or restart nodes by their own rules. " +
 		"The plugin does not know those rules, so its verdict says nothing about the nodes that these tools manage.",
-	Fix:    "Read the documentation of the tool that manages these nodes, such as Karpenter, to find out which nodes the change replaces. To make such changes fail the check, use --fail-on warning.",
+	Fix:    "Read the documentation of the tool that manages these nodes to find out which nodes the change replaces. To make such changes fail the check, use --fail-on warning.",
 	Source: "our own: a gate says what it leaves out",
 	Fails:  nodeClassExample("al2023@v20250601"),
 	Passes: nodeClassExample("al2023@v20250101"),

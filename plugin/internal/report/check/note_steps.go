@@ -56,9 +56,8 @@ func (d *Check) remedyTexts() map[string]bool {
 }
 
 // withoutAdviceOfNext removes from notes what NextSteps says. That includes an approval, which only its last step
-// offers, and only if it helps. It also drops the note about a skipped file that leaves nothing to do.
+// offers, and only if it helps.
 func (d *Check) withoutAdviceOfNext(notes []model.NotEvaluated) []model.NotEvaluated {
-	notes = lists.Filter(notes, func(n model.NotEvaluated) bool { return n.ID != "unreadable-file" || n.How != "" })
 	hasOwnStep, isInNext := d.hasOwnStep(), map[string]bool{model.ReviewAdvice: true}
 	for _, f := range d.Findings() {
 		if remedy, found := leadingRemedy(f); found {

@@ -154,7 +154,7 @@ func (m *markdown) findingLocationCell(f *model.Finding) string {
 	if f.File != "" && document.SubjectUnlessInMessage(f) == "" {
 		return m.locationCell(nil, "", f.Position)
 	}
-	return m.locationCell(f.Object, f.Subject, f.Position)
+	return m.locationCell(f.Object, document.PrintedSubject(f), f.Position)
 }
 
 func (m *markdown) locationCell(o *model.ObjectRef, subject string, at model.Position) string {

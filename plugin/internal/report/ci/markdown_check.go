@@ -29,7 +29,8 @@ const (
 )
 
 // writeCheck writes the report of `check` as the body of a pull request comment. Reviewers read that on phones
-// too, so it has lists instead of wide tables, and whatever does not block the change comes after "Next".
+// too, so it has lists instead of wide tables, and whatever does not block the change comes after "Next". Only
+// the warnings come earlier if "Next" has a command that approves the change, since a reader may stop there.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
 	m.writeVerdict(v.String())
@@ -41,12 +42,20 @@ func (m *markdown) writeCheck(d *check.Check) {
 	findings := m.findingListsOf(d)
 	m.writeFindingList("Findings", errorsBudget, findings.errors)
 
+	steps := check.NextSteps(d, m.Style)
+	offersApproval := slices.ContainsFunc(steps, func(s check.Step) bool { return s.Command != "" || len(s.AcceptCommands) > 0 })
+	if offersApproval {
+		m.writeFindingList("Warnings", warningsBudget, findings.warnings)
+	}
+
 	notes := check.BriefNotes(d, m.Style)
 	m.writeSection("#### Not evaluated\n\n", notEvaluatedBudget, lists.Map(notes.Shown, m.noteItem))
 	m.writeSection("#### Notes\n", coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
-	m.writeNext(check.NextSteps(d, m.Style), v.Guide())
+	m.writeNext(steps, v.Guide())
 
-	m.writeFindingList("Warnings", warningsBudget, findings.warnings)
+	if !offersApproval {
+		m.writeFindingList("Warnings", warningsBudget, findings.warnings)
+	}
 	m.writeFolded(display.Count(len(slices.Concat(findings.infos...)), "info"), "", collapsedBudget, lists.FlatMap(findings.infos, m.findingItems))
 	m.writeFolded(display.Count(len(slices.Concat(findings.suppressed...)), "finding")+" suppressed", "", collapsedBudget, lists.FlatMap(findings.suppressed, m.findingItems))
 	m.writeFolded("Not evaluated: "+notes.FoldedTitle(), "", collapsedBudget, lists.Map(notes.Folded(), m.noteItem))

@@ -105,7 +105,7 @@ func writeSubjects(p *display.Page, b Block, shown []*model.Finding) {
 	needsOwnMessage := func(f *model.Finding) bool { return f.Message != b[0].Message || SubjectUnlessInMessage(f) == "" }
 	if !slices.ContainsFunc(b, needsOwnMessage) {
 		p.Line(p.Wrap(display.Clean(b[0].Message), "  ", "  "))
-		describe = func(f *model.Finding) string { return About(f.Object, f.Subject) + folderSuffix(f) }
+		describe = func(f *model.Finding) string { return About(f.Object, PrintedSubject(f)) + folderSuffix(f) }
 	}
 	for _, f := range shown {
 		p.Line(p.Wrap(describe(f)+PlaceSuffix(f.Position), "  - ", "    "))

@@ -35,7 +35,7 @@ func joinedEntry(same []*model.Finding) Entry {
 	}
 
 	e.Places = lists.Map(same, func(f *model.Finding) place {
-		return place{Object: f.Object, Subject: f.Subject, Position: f.Position, folderSuffix: folderSuffix(f)}
+		return place{Object: f.Object, Subject: PrintedSubject(f), Position: f.Position, folderSuffix: folderSuffix(f)}
 	})
 	// These fields are true only of the first finding.
 	e.Object, e.Related = nil, nil

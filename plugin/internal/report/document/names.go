@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
@@ -80,10 +81,10 @@ func SubjectUnlessInMessage(f *model.Finding) string {
 		return "" // the message names both the pool and the obstacle
 	}
 
-	about := About(f.Object, f.Subject)
+	about := About(f.Object, PrintedSubject(f))
 	message := Message(f)
 	if f.Object != nil {
-		subject := unmentionedPart(f.Subject, message)
+		subject := unmentionedPart(PrintedSubject(f), message)
 		if wording.Mentions(message, About(f.Object, "")) {
 			return display.Clean(subject)
 		}
@@ -98,6 +99,19 @@ func SubjectUnlessInMessage(f *model.Finding) string {
 		}
 	}
 	return about
+}
+
+// PrintedSubject leaves out the words that only tell findings apart in a baseline. Of the subject
+// "MachineDeployment/md-0 HetznerBareMetalHost", it keeps the pool of the Cluster's topology.
+func PrintedSubject(f *model.Finding) string {
+	switch {
+	case f.Rule != provider.CannotJoin && f.Rule != "rollout/no-room":
+		return f.Subject
+	case f.Object != nil && f.Object.Kind == model.ClusterKind.Kind:
+		pool, _, _ := strings.Cut(f.Subject, " ")
+		return pool
+	}
+	return ""
 }
 
 // unmentionedPart returns what a message lacks of a subject such as "MachineDeployment/web kubelet --v".
