@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -99,7 +100,7 @@ func TestAnOlderPinOfAFile(t *testing.T) {
 		name      string
 		c         *Comparison
 		want      Verdict
-		wantNotes int
+		wantInfos int
 	}{
 		{"covers all the text", againstOlderPin(whole, whole, 1), OK, 0},
 		{"shows that a bump is needless", againstOlderPin(whole, whole, 2), NeedlessBump, 0},
@@ -110,7 +111,9 @@ func TestAnOlderPinOfAFile(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			assert.Equal(t, tt.want, tt.c.Verdict())
-			assert.Len(t, notesOf(tt.c), tt.wantNotes)
+			result := model.Run(Rules(), tt.c)
+			assert.Empty(t, result.NotEvaluated)
+			assert.Len(t, lists.Filter(result.Findings, func(f model.Finding) bool { return f.Severity == model.Info }), tt.wantInfos)
 		})
 	}
 

@@ -18,6 +18,7 @@ var filesUnpinnedRule = model.Rule[*Comparison]{
 	Check: func(c *Comparison, out *model.Sink) {
 		checkFilesUnpinned(c, out)
 		checkFirstLinesUnpinned(c, out)
+		checkWordsUnpinned(c, out)
 	},
 }
 
@@ -36,6 +37,18 @@ func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
 	}
 	if names := c.documentNames(Content.hasFirstLine); len(names) > 0 {
 		out.Report(c.finding("the RenderPin does not cover the first line, such as #cloud-config, of " + lists.JoinAtMost(names, maxNamed) + ": run " + c.PinCommand))
+	}
+}
+
+// checkWordsUnpinned reports only an info, so that a pin that passed with --fail-on warning still does.
+func checkWordsUnpinned(c *Comparison, out *model.Sink) {
+	if c.Pinned == nil {
+		return
+	}
+	if names := c.documentNames(Content.isPartlyPinnedFile); len(names) > 0 {
+		f := c.finding("the RenderPin does not cover the words next to the secrets in " + lists.JoinAtMost(names, maxNamed) + ", so edits of those words pass: run " + c.PinCommand)
+		f.Severity = model.Info
+		out.Report(f)
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 // A pin with "scripts: true" may have either form. The two never have the same digest, so the pin's digest of the
 // file decides.
 
-// olderFileEntry adds to the result of mergeText what the notes must say about it.
+// olderFileEntry adds to the result of mergeText what reports must say about it.
 func olderFileEntry(entry Entry, shared sharedText) *Entry {
 	if lacksText := hasWordBeyond(shared.text, withBlocksAsWords(entry.Value)); lacksText || shared.incomplete {
 		entry.script = &script{incomplete: shared.incomplete, pinLacksText: lacksText, olderEntries: []Entry{entry}}
@@ -37,10 +37,12 @@ func hasWordBeyond(text, other string) bool {
 	return lacksCommonWord(strings.Map(withoutPunctuation, other), []string{strings.Map(withoutPunctuation, text)})
 }
 
-func (e Entry) isPartlyPinnedFile() bool { return e.script != nil && e.script.pinLacksText }
+func (c Content) isPartlyPinnedFile() bool {
+	return slices.ContainsFunc(c.Entries, func(e Entry) bool { return e.script != nil && e.script.pinLacksText })
+}
 
 func (s *Side) hasPartlyPinnedFile() bool {
-	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasEntry(Entry.isPartlyPinnedFile) })
+	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return slices.ContainsFunc(o.Documents, Content.isPartlyPinnedFile) })
 }
 
 // withFilesHashedLike puts each file into its older form if the pin has that form. It returns s itself

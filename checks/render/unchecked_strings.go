@@ -22,14 +22,10 @@ func noteUncheckedStrings(c *Comparison, out *model.Sink) {
 	isDroppedDocument := func(e Entry) bool { return e.Document && (pinOmitsScripts || e.scriptDigest() == "") }
 	note("these values are embedded documents that contain a secret, so other changes in them are not detected", isDroppedDocument, openDocuments)
 
-	pinAgain := "run " + c.PinCommand + " to record them, which needs no version bump"
 	if pinOmitsScripts {
 		note("the RenderPin does not cover scripts and other text that contain a secret, so edits of these are not checked",
-			func(e Entry) bool { return e.scriptDigest() != "" && !e.Document }, pinAgain)
-	}
-	if c.comparesOnlyWithPin() && c.headHashedLike(c.Pinned.Side()).hasPartlyPinnedFile() {
-		note("the RenderPin does not cover the words next to the secrets in these files, so edits of those words are not checked",
-			Entry.isPartlyPinnedFile, pinAgain)
+			func(e Entry) bool { return e.scriptDigest() != "" && !e.Document },
+			"run "+c.PinCommand+" to record them, which needs no version bump")
 	}
 
 	useDummySecret := "give each secret in them the same dummy value in all renders"

@@ -39,6 +39,7 @@ var OtherSeverities = map[string]string{
 	"pool/bootstrap-replaced":               "The severity is info if cloud-init keeps the bootstrap data from Cluster API, and drops only the files or commands that your module adds.",
 	"pool/members-filtered":                 "The finding is a warning if the instances are filtered in the output's own expression, and not in a data source.",
 	"pool/unexpected-roll":                  "The severity is info for variables that rarely change, which are all variables except the replicas, the tags and the autoscaling limits.",
+	"render/files-unpinned":                 "The finding is an info if only the words next to the secrets in a file are not covered.",
 	"rollout/cannot-join":                   "The finding is an error only if the setting always fails and your change is known to introduce it. Otherwise, the finding is a warning.",
 	"rollout/cannot-scale":                  "The severity is info if your change adds no replicas, and only prevents the autoscaler from adding machines.",
 	"rollout/controller-advisory":           "The severity is info if none of your pools is affected. With `explain --upgrade`, a finding that affects or may affect a pool is an error.",
