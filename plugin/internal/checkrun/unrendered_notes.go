@@ -1,11 +1,10 @@
 package checkrun
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -27,20 +26,27 @@ func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 // gapNotes leaves out a file or folder that a kustomization has stopped listing, if its objects are pruned. The
 // report is about that deletion, so nothing is left to evaluate.
 func gapNotes(gaps []evaluate.Gap, change *pipeline.Change) []model.NotEvaluated {
-	prunedFiles := map[string]bool{}
-	for _, scope := range change.Scopes {
-		for _, o := range scope.Outcomes() {
-			if o.Action >= apply.MayDelete && len(o.Old) > 0 {
-				prunedFiles[change.WithoutRevision(o.Old[0].Origin.File)] = true
-			}
+	wasApplied := inputsOfPruningUnits(change)
+	return lists.FilterMap(gaps, func(g evaluate.Gap) (model.NotEvaluated, bool) {
+		isPruned := g.Unit.NotApplied && !g.Blocks() && wasApplied[g.File]
+		return gapNote(g), !isPruned
+	})
+}
+
+// inputsOfPruningUnits returns the files that a unit read in the base, if the change may delete any of its objects.
+func inputsOfPruningUnits(change *pipeline.Change) map[string]bool {
+	files, seen := map[string]bool{}, map[*target.Unit]bool{}
+	for _, o := range lists.FlatMap(change.Scopes, (*pipeline.Scope).Outcomes) {
+		if o.Action < apply.MayDelete || len(o.RenderedInBase) == 0 || seen[o.RenderedInBase[0].Unit] {
+			continue
+		}
+		unit := o.RenderedInBase[0].Unit
+		seen[unit] = true
+		for _, name := range unit.InputFiles {
+			files[change.WithoutRevision(name)] = true
 		}
 	}
-	return lists.FilterMap(gaps, func(g evaluate.Gap) (model.NotEvaluated, bool) {
-		wasUnlisted := g.Unit.InBothRevisions() && g.Unit.BaseVersion().NotApplied
-		isNewlyUnlisted := g.Unit.NotApplied && !wasUnlisted && !g.Blocks()
-		isPruned := prunedFiles[g.File] || slices.ContainsFunc(g.Unit.InputFiles, func(name string) bool { return prunedFiles[name] })
-		return gapNote(g), !isNewlyUnlisted || !isPruned
-	})
+	return files
 }
 
 func gapNote(g evaluate.Gap) model.NotEvaluated {
