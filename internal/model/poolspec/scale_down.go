@@ -14,13 +14,14 @@ type ScaleDown struct {
 	FromAtMost int
 	// WithRollout is true if the change may also replace the machines that stay.
 	WithRollout bool
-	// OnlyLarge is true if the only risk is that IsLargeScaleDown holds.
-	OnlyLarge bool
 	// Holder is the object that has the new size, and Position is the edit that sets it.
 	Holder   model.Reference
 	Position model.Position
 	// Former is set if releases up to v0.12.0 reported something else, which their approvals therefore record.
 	Former *FormerScaleDown
+
+	// onlyLarge has functions instead of an exported name, because this type is reachable from the public API.
+	onlyLarge bool
 }
 
 // FormerScaleDown is what releases up to v0.12.0 reported in place of a ScaleDown.
@@ -40,3 +41,9 @@ func IsLargeScaleDown(from, to int) bool {
 	lost := from - to
 	return lost > to && lost > mostInSmallPool
 }
+
+// MarkOnlyLarge records that a scale-down has no other risk than that of IsLargeScaleDown.
+func MarkOnlyLarge(s *ScaleDown) { s.onlyLarge = true }
+
+// IsOnlyLarge reports whether MarkOnlyLarge was called for s, which may be nil.
+func IsOnlyLarge(s *ScaleDown) bool { return s != nil && s.onlyLarge }

@@ -34,6 +34,6 @@ func (s Subject) sizeSources() []Source {
 // mayHaveShownScaleDown reports whether the pool rolls and has a large scale-down, and an entry says nothing
 // about sizes. The entry then need only match the rollout.
 func (s Subject) mayHaveShownScaleDown(stored Entry) bool {
-	rollsAndShrinks := s.scaleDown != nil && s.scaleDown.OnlyLarge && s.Action != ScaleDown
+	rollsAndShrinks := poolspec.IsOnlyLarge(s.scaleDown) && s.Action != ScaleDown
 	return rollsAndShrinks && stored.Action != ScaleDown && stored.ScaleDownTo == nil && !stored.hasSource(noLargeScaleDown)
 }

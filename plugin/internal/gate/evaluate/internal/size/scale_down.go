@@ -49,8 +49,11 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	// change.field is the lowered size, and change.holder the object that has that field.
 	warning := delivery.ScaleDown(after.object, change.field, r, change.warning, change.advice)
 	warning.Position = change.holder.At(change.field)
-	scaleDown := poolspec.ScaleDown{To: &change.newSize, OnlyLarge: onlyLarge, Holder: change.holder.Reference(), Position: warning.Position}
+	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position}
 	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
+	if onlyLarge {
+		poolspec.MarkOnlyLarge(&scaleDown)
+	}
 	if former := formerScaleDown(r, before, after); !former.Reported || former.To != change.newSize {
 		scaleDown.Former = &former
 	}
