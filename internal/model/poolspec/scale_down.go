@@ -19,6 +19,9 @@ type ScaleDown struct {
 	Position model.Position
 	// Former is set if releases up to v0.12.0 reported something else, which their approvals therefore record.
 	Former *FormerScaleDown
+
+	// onlyLarge has functions instead of an exported name, because this type is reachable from the public API.
+	onlyLarge bool
 }
 
 // FormerScaleDown is what releases up to v0.12.0 reported in place of a ScaleDown.
@@ -30,3 +33,17 @@ type FormerScaleDown struct {
 
 // MayKeepAllMachines reports whether the pool's real size is unknown, so that it may be small enough already.
 func (s *ScaleDown) MayKeepAllMachines() bool { return s.From == nil && (s.To == nil || *s.To > 0) }
+
+// IsLargeScaleDown reports whether a pool loses more than half of its machines, and more than five, as when a
+// typing error turns 30 into 3.
+func IsLargeScaleDown(from, to int) bool {
+	const mostInSmallPool = 5
+	lost := from - to
+	return lost > to && lost > mostInSmallPool
+}
+
+// MarkOnlyLarge records that a scale-down has no other risk than that of IsLargeScaleDown.
+func MarkOnlyLarge(s *ScaleDown) { s.onlyLarge = true }
+
+// IsOnlyLarge reports whether MarkOnlyLarge was called for s, which may be nil.
+func IsOnlyLarge(s *ScaleDown) bool { return s != nil && s.onlyLarge }
