@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -66,7 +67,8 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 			r.Skipped++
 			continue
 		}
-		if err := r.readMember(ctx, e, f.Name, f.Open, meterMember); err != nil {
+		open := func() (io.ReadCloser, error) { return revision.OpenZipMember(f) }
+		if err := r.readMember(ctx, e, f.Name, open, meterMember); err != nil {
 			return err
 		}
 	}
