@@ -69,6 +69,8 @@ type timeline struct {
 	kind           managedKind
 	before, change action
 	moments        []reaction
+	// beforeSync is a further edit that the sync applies together with the change.
+	beforeSync action
 	// missed is how many moments pass before wait starts. If it is 0, wait starts before the sync.
 	missed int
 	// args replace those that name the commit. wait then starts right after the sync.
@@ -122,6 +124,18 @@ var timelines = map[string]timeline{
 	"the EKS control plane refuses an add-on": {
 		kind: eksPlane, change: setsField("addons", []jsonObject{{"name": "vpc-cni", "version": "v2"}}), neverDone: true,
 		moments: []reaction{{time.Minute, fails}, {5 * time.Minute, fails}},
+	},
+	"a second commit sets another instance type during the update": {
+		kind: eksPool, change: setsInstanceType("m6i.large"), wantText: "overtaken by a later change",
+		moments: []reaction{{5 * time.Minute, setsInstanceType("m7i.large")}, {15 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
+	},
+	"the sync skips to a second commit": {
+		kind: scalingGroup, change: setsInstanceType("m6i.large"), beforeSync: setsInstanceType("m7i.large"),
+		moments: []reaction{{15 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
+	},
+	"wait starts after the rollout of a second commit": {
+		kind: eksPool, change: setsInstanceType("m6i.large"), missed: 3,
+		moments: []reaction{{5 * time.Minute, setsInstanceType("m7i.large")}, {20 * time.Minute, listsInstances("d", "e", "f")}, {time.Hour, nothing}},
 	},
 	"the versions of the kubelets show that the upgrade was not needed": {
 		kind: gkePool, change: upgrade,
@@ -218,6 +232,9 @@ func (test timeline) play(t *testing.T) {
 	run := p.wait(test.args...)
 	if !startsAfterSync {
 		require.True(t, run.Running(), "before the sync:\n%s", run.Output())
+		if test.beforeSync != nil {
+			test.beforeSync(p)
+		}
 		p.publish()
 	}
 
@@ -230,7 +247,9 @@ func (test timeline) play(t *testing.T) {
 	if test.neverDone {
 		require.True(t, run.Running(), run.Output())
 	} else {
-		require.False(t, run.Running() && run.Running(), run.Output())
+		if run.Running() { // A fixed time may end only in the last of these polls.
+			require.False(t, run.Running(), run.Output())
+		}
 		run.Exits(program.ExitOK)
 	}
 	require.Contains(t, run.Output(), test.wantText)

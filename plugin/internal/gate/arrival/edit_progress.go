@@ -48,3 +48,12 @@ func (p *editProgress) observe(current observation, committed time.Time) {
 		p.status = awaited
 	}
 }
+
+// wasOvertakenButNotUndone reports whether the polls have seen a later change replace the edit's values with
+// others than the old ones.
+func (p *editProgress) wasOvertakenButNotUndone() bool {
+	if p.status == supersededBeforeSeen {
+		return p.seen && p.firstSeen.allFields(hasOldValue)
+	}
+	return p.status == appliedThenChanged && !p.lastSeen.allFields(hasOldValue)
+}

@@ -66,7 +66,9 @@ func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.
 
 	r := &p.follower.progressOfPool(live).instances
 	current := p.instanceRecordOf(live)
-	if !p.hasEditWithStatus(pool, applied) { // The sync has not begun.
+	// A second commit may set yet another instance type, and the old instances must still be replaced.
+	isOvertaken := slices.ContainsFunc(pool.edits, func(e *edit) bool { return p.follower.progressOf(e).wasOvertakenButNotUndone() })
+	if !isOvertaken && !p.hasEditWithStatus(pool, applied) { // The sync has not begun.
 		*r = instanceRollout{state: instancesAreOld, before: current, previous: current, errorPredatesSync: current.fails}
 		return propagation.Delay{}, false
 	}
@@ -75,8 +77,9 @@ func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.
 	}
 	r.observe(current, p.input.Now)
 
+	mustRoll := p.mustRoll(pool, live) || (isOvertaken && hasNodesToRoll(live))
 	switch {
-	case !p.mustRoll(pool, live), pool.rollsOnlyForVersion && pool.showsEditedVersion(live):
+	case !mustRoll, pool.rollsOnlyForVersion && pool.showsEditedVersion(live):
 		return propagation.Delay{}, false
 	case r.state == instancesUndated, pool.rollsUnreported(current): // Nothing can show the rollout, so the fixed times apply.
 		return propagation.Delay{}, false

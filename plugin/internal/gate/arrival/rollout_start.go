@@ -119,8 +119,7 @@ func (p *Pool) rollsWithoutNewGeneration() bool {
 
 // mustRoll reports whether the prediction, which was made from the manifests, holds for the live pool.
 func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
-	nodes, _ := live.Find("status", "replicas").Int()
-	if nodes == 0 || isDeleting(live.Object) {
+	if !hasNodesToRoll(live) {
 		return false
 	}
 
@@ -134,6 +133,11 @@ func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
 		}
 	}
 	return true
+}
+
+func hasNodesToRoll(live propagation.Pool) bool {
+	nodes, _ := live.Find("status", "replicas").Int()
+	return nodes > 0 && !isDeleting(live.Object)
 }
 
 // earliestArrival returns the earliest time at which one of a pool's edits can have been applied.
