@@ -193,6 +193,10 @@ var timelines = map[string]timeline{
 		kind: eksPool, before: committedEarlier(setsInstanceType("typo"), fails), change: setsInstanceType("m5.large"), missed: 2,
 		moments: []reaction{{time.Second, recovers}, {5 * time.Minute, nothing}},
 	},
+	"an edit that EKS has refused is reverted, and wait starts before the provider recovers": {
+		kind: eksPool, before: committedEarlier(setsInstanceType("typo"), fails), change: setsInstanceType("m5.large"), missed: 1,
+		moments: []reaction{{time.Second, nothing}, {10 * time.Second, recovers}, {2 * time.Minute, nothing}},
+	},
 	"an upgrade that GKE has silently refused is reverted": {
 		kind: gkePool, before: committedEarlier(upgrade, nothing), change: downgrade,
 		moments: []reaction{{2 * time.Minute, nothing}},

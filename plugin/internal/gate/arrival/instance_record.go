@@ -27,9 +27,10 @@ type instanceRecord struct {
 	isUpdating bool
 	updatedAt  time.Time
 
-	// fails is true while the provider reports an error, and readyAt is when it last became ready.
-	fails   bool
-	readyAt time.Time
+	// fails is true while the provider reports an error, and failsSince is the time of its oldest such condition.
+	// readyAt is when it last became ready.
+	fails               bool
+	failsSince, readyAt time.Time
 }
 
 func (p *poll) instanceRecordOf(live propagation.Pool) instanceRecord {
@@ -42,7 +43,9 @@ func (p *poll) instanceRecordOf(live propagation.Pool) instanceRecord {
 		r.listedAt = propagation.InstancesListedAt(group)
 		r.isUpdating = slices.ContainsFunc(provider.UpdatingStates(), func(s provider.StatusValue) bool { return group.Find("status", s.Field).Text() == s.Value })
 		for _, c := range lists.Filter(conditions.Of(group), conditions.IsReadinessType) {
-			r.fails = r.fails || conditions.IsFailure(c)
+			if conditions.IsFailure(c) && (!r.fails || c.Changed.Before(r.failsSince)) {
+				r.fails, r.failsSince = true, c.Changed
+			}
 			if c.True() && c.Changed.After(r.readyAt) {
 				r.readyAt = c.Changed
 			}

@@ -48,7 +48,7 @@ type instanceRollout struct {
 	// quietSince is when an instance was last replaced. It is used in the state instancesMayBeNew.
 	quietSince time.Time
 	// errorPredatesSync is true if the provider failed before the sync. If no poll was that early, it is true if
-	// the provider has recovered since.
+	// the provider still shows an error from that time, or has recovered since.
 	errorPredatesSync bool
 }
 
@@ -98,7 +98,7 @@ func (p *poll) rolloutAtFirstPoll(pool *Pool, live propagation.Pool, current ins
 	r := instanceRollout{
 		state: current.stateSince(p.latestArrival(pool), showsVersion), before: current, previous: current,
 		quietSince:        slices.MinFunc([]time.Time{current.listedAt, p.input.Now}, time.Time.Compare),
-		errorPredatesSync: !current.readyAt.Before(earliest),
+		errorPredatesSync: (current.fails && current.failsSince.Before(earliest)) || !current.readyAt.Before(earliest),
 	}
 	if r.state == instancesAreOld && current.stateSince(earliest, showsVersion) != instancesAreOld {
 		r.state = instancesUndated
