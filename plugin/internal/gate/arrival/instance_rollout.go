@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
@@ -94,9 +95,10 @@ func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.
 
 // rolloutAtFirstPoll is for a command that started after the sync. Only timestamps show what has happened since.
 func (p *poll) rolloutAtFirstPoll(pool *Pool, live propagation.Pool, current instanceRecord) instanceRollout {
-	earliest, showsVersion := p.earliestArrival(pool), pool.showsEditedVersion(live)
+	earliest, latest := p.arrivalAtPool(pool, live)
+	showsVersion := pool.showsEditedVersion(live)
 	r := instanceRollout{
-		state: current.stateSince(p.latestArrival(pool), showsVersion), before: current, previous: current,
+		state: current.stateSince(latest, showsVersion), before: current, previous: current,
 		quietSince:        slices.MinFunc([]time.Time{current.listedAt, p.input.Now}, time.Time.Compare),
 		errorPredatesSync: (current.fails && current.failsSince.Before(earliest)) || !current.readyAt.Before(earliest),
 	}
@@ -125,6 +127,22 @@ func (r instanceRecord) stateSince(synced time.Time, showsVersion bool) instance
 		return instancesUndated
 	}
 	return instancesMayBeNew
+}
+
+// arrivalAtPool returns the earliest and the latest time at which the change can have reached a MachinePool.
+func (p *poll) arrivalAtPool(pool *Pool, live propagation.Pool) (earliest, latest time.Time) {
+	earliest, latest = p.earliestArrival(pool), p.latestArrival(pool)
+
+	// A topology passes a version on only after its control plane has it, which may be long after the sync.
+	_, editsVersion := pool.versionEdit()
+	passedOn := conditions.FieldEditedAt(live.Object, "spec", "template", "spec", "version")
+	switch {
+	case !editsVersion || !pool.inTopology() || passedOn.Before(latest):
+		return earliest, latest
+	case len(p.follower.history.Later) > 0: // A later commit may have overwritten the time.
+		return earliest, passedOn
+	}
+	return passedOn, passedOn
 }
 
 // latestArrival returns the latest time at which one of a pool's edits can have been applied.
@@ -171,7 +189,8 @@ func (p *Pool) showsEditedVersion(live propagation.Pool) bool {
 // mode of AKS. The pool's provider takes no part in that, and the instances may keep their names.
 func (p *Pool) rollsUnreported(current instanceRecord) bool {
 	editsPool := func(e *edit) bool { return e.ref == p.Definition || e.ref == current.group }
-	return current.hasUpdateCondition() && !slices.ContainsFunc(p.edits, editsPool)
+	mayEditPool := p.inTopology() || slices.ContainsFunc(p.edits, editsPool) // A topology passes on the edits of its class.
+	return current.hasUpdateCondition() && !mayEditPool
 }
 
 // describe says what the command waits for, and where to look if that does not happen.
