@@ -17,6 +17,7 @@ var (
 	scalingGroup = infrastructureKind("AWSMachinePool", "v1beta2", "LaunchTemplateReady", smallInstances)
 	aksPool      = infrastructureKind("AzureManagedMachinePool", "v1beta1", "Ready", jsonObject{"mode": "User"})
 	asoPool      = infrastructureKind("AzureASOManagedMachinePool", "v1beta1", "", jsonObject{"resources": []any{}})
+	gcePool      = infrastructureKind("GCPMachinePool", "v1beta1", "Ready", jsonObject{"instanceType": "n2-standard-2"})
 	gkePool      = infrastructureKind("GCPManagedMachinePool", "v1beta1", "GKEMachinePoolReady", jsonObject{"imageType": "COS_CONTAINERD"})
 	rosaPool     = infrastructureKind("ROSAMachinePool", "v1beta2", "RosaMachinePoolReady", jsonObject{"version": "4.18.1"})
 	eksPlane     = managedKind{
@@ -28,14 +29,15 @@ var (
 // action is something that a user or a provider does to a pool.
 type action func(*managedPool)
 
-func upgrade(p *managedPool)     { p.setVersion("v1.33.0") }
-func downgrade(p *managedPool)   { p.setVersion("v1.32.0") }
-func nothing(*managedPool)       {}
-func fails(p *managedPool)       { p.fails() }
-func recovers(p *managedPool)    { p.recovers() }
-func turnsBusy(p *managedPool)   { p.reports("Info", "creating or updating") }
-func gkeBegins(p *managedPool)   { p.mark(p.group, "GKEMachinePoolUpdating", "", "") }
-func gkeFinishes(p *managedPool) { p.mark(p.group, "GKEMachinePoolUpdating", "Info", "") }
+func upgrade(p *managedPool)       { p.setVersion("v1.33.0") }
+func downgrade(p *managedPool)     { p.setVersion("v1.32.0") }
+func nothing(*managedPool)         {}
+func fails(p *managedPool)         { p.fails() }
+func recovers(p *managedPool)      { p.recovers() }
+func turnsBusy(p *managedPool)     { p.reports("Info", "creating or updating") }
+func showsVersions(p *managedPool) { p.reportsVersions = true }
+func gkeBegins(p *managedPool)     { p.mark(p.group, "GKEMachinePoolUpdating", "", "") }
+func gkeFinishes(p *managedPool)   { p.mark(p.group, "GKEMachinePoolUpdating", "Info", "") }
 
 func listsInstances(ids ...string) action { return func(p *managedPool) { p.lists(ids...) } }
 
@@ -143,6 +145,10 @@ var timelines = map[string]timeline{
 			p.reportsVersions, p.kubelets = true, map[string]string{"a": "v1.33.0", "b": "v1.33.0", "c": "v1.33.0"}
 		},
 	},
+	"the provider leaves the replacement to the user": {
+		kind: gcePool, before: showsVersions, change: upgrade, wantText: "to be replaced manually",
+		moments: []reaction{{30 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
+	},
 	"a pool that is named gets two minutes and a warning": {
 		kind: eksPool, change: upgrade, args: []string{"mp/web", "-n", "prod"}, wantText: "cannot confirm that they run v1.33.0",
 		moments: []reaction{{2 * time.Minute, nothing}},
@@ -176,6 +182,10 @@ var timelines = map[string]timeline{
 	"a pool is scaled": {
 		kind: eksPool, change: func(p *managedPool) { p.edit(p.pool, "replicas", 4) },
 		moments: []reaction{{time.Minute, listsInstances("a", "b", "c", "d")}},
+	},
+	"a pool is scaled whose outdated instances are left to the user": {
+		kind: gcePool, before: committedEarlier(upgrade, showsVersions), change: func(p *managedPool) { p.edit(p.pool, "replicas", 4) },
+		moments: []reaction{{time.Minute, listsInstances("a", "b", "c", "d")}}, wantText: "left waiting by design",
 	},
 	"an empty pool is upgraded": {
 		kind: eksPool, change: upgrade,

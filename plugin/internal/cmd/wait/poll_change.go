@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -25,9 +26,9 @@ import (
 //
 // A Delay says where a step is held up. Its zero value, with the Stage Arrived, means that it is done.
 func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explainrun.Observation) (*pollResult, error) {
-	pools := poolsOf(observed.Pools)
+	livePools := poolsOf(observed.Pools)
 	applied, err := r.change.Follow(ctx, arrival.Input{
-		Snapshot: observed.Snapshot, Now: now, Pools: pools, Rolling: rollingPools(observed),
+		Snapshot: observed.Snapshot, Now: now, Pools: livePools, Rolling: rollingPools(observed),
 		Fetch: r.fetch, Units: r.listGitOpsObjects,
 	})
 	r.change.search.close() // Follow may have searched the git history.
@@ -38,9 +39,9 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		return nil, err
 	}
 
-	appliedPools := lists.FilterMap(pools, func(p propagation.Pool) (propagation.Pool, bool) {
+	appliedPools := lists.FilterMap(livePools, func(p propagation.Pool) (propagation.Pool, bool) {
 		change, isAffected := applied.Pools[p.Reference()]
-		p.MayUpgradeUnseen = p.MayUpgradeUnseen && !change.KeepsVersion
+		p.MayUpgradeUnseen = p.MayUpgradeUnseen && !change.KeepsMachines
 		p.RolloutIsFollowed = change.RolloutIsFollowed
 		return p, isAffected && isApplied(change)
 	})
@@ -68,7 +69,7 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		s.keptByChange = change.ExistsOnBothSides
 
 		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
-		if r.change.hasBase && s.waitsForPeople() {
+		if r.change.hasBase && s.waitsForPeople() && !awaitsManualReplacement(p, change) {
 			if s.Hold == health.HoldPaused && !change.PausedByDesign {
 				out.notices = append(out.notices, s.ID.String()+" was paused before its machines received the change; the pause is not in git, so the wait continues")
 			} else {
@@ -83,6 +84,12 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 	maps.Copy(applied.Absent, passedOn.Clusters)
 	out.addAbsent(applied.Absent, observed)
 	return out, nil
+}
+
+// awaitsManualReplacement reports whether the change may have outdated instances that the provider leaves to the
+// user. Unlike the strategy OnDelete, that need not be the user's choice, so the command must not succeed.
+func awaitsManualReplacement(p explainrun.Observed, change arrival.PoolArrival) bool {
+	return p.Object.GroupKind() == pools.MachinePoolKind && p.Hold == health.HoldOnDelete && !change.KeepsMachines
 }
 
 func rollingPools(observed *explainrun.Observation) map[model.Reference]bool {

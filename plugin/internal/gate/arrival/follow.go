@@ -81,7 +81,7 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 				Delay:             p.delayOfLivePool(pool, livePool),
 				RolloutDelay:      cmp.Or(p.awaitRollout(pool, livePool), instancesDelay),
 				RolloutIsFollowed: followsInstances,
-				KeepsVersion:      pool.keepsVersion(),
+				KeepsMachines:     pool.keepsMachines(),
 				OnlyUnblocked:     pool.isOnlyUnblocked(),
 				ExistsOnBothSides: pool.Effect == Changed || pool.Effect == Unblocked,
 				PausedByDesign:    pausedByDesign[ref],
@@ -134,8 +134,8 @@ type PoolArrival struct {
 	RolloutDelay propagation.Delay
 	// RolloutIsFollowed is true if RolloutDelay says when a MachinePool's rollout has reached its instances.
 	RolloutIsFollowed bool
-	// KeepsVersion is true if the change is known to leave the pool's Kubernetes version alone.
-	KeepsVersion bool
+	// KeepsMachines is true if the change is known neither to roll the pool nor to edit its Kubernetes version.
+	KeepsMachines bool
 	// OnlyUnblocked is true if the change does not roll the pool, but may unblock an earlier rollout.
 	OnlyUnblocked bool
 	// ExistsOnBothSides is true if the change neither creates nor deletes the pool.
@@ -151,7 +151,7 @@ func (a PoolArrival) combinedWith(b PoolArrival) PoolArrival {
 		Delay:             cmp.Or(a.Delay, b.Delay),
 		RolloutDelay:      cmp.Or(a.RolloutDelay, b.RolloutDelay),
 		RolloutIsFollowed: a.RolloutIsFollowed || b.RolloutIsFollowed,
-		KeepsVersion:      a.KeepsVersion || b.KeepsVersion,
+		KeepsMachines:     a.KeepsMachines || b.KeepsMachines,
 		OnlyUnblocked:     a.OnlyUnblocked || b.OnlyUnblocked,
 		ExistsOnBothSides: a.ExistsOnBothSides || b.ExistsOnBothSides,
 		PausedByDesign:    a.PausedByDesign || b.PausedByDesign,

@@ -74,8 +74,8 @@ func (p *Pool) versionEdit() (_ field, found bool) {
 	return field{}, false
 }
 
-// keepsVersion reports whether the change neither edits the version of a pool, nor may release an earlier upgrade.
-func (p *Pool) keepsVersion() bool {
+// keepsMachines reports whether the change neither edits the version of a pool, nor may start a rollout.
+func (p *Pool) keepsMachines() bool {
 	_, editsVersion := p.versionEdit()
 	return (p.Effect == Changed || p.Effect == Unblocked) && !editsVersion && !p.mayRoll
 }
