@@ -17,6 +17,7 @@ var (
 	scalingGroup = infrastructureKind("AWSMachinePool", "v1beta2", "LaunchTemplateReady", smallInstances)
 	aksPool      = infrastructureKind("AzureManagedMachinePool", "v1beta1", "Ready", jsonObject{"mode": "User"})
 	asoPool      = infrastructureKind("AzureASOManagedMachinePool", "v1beta1", "", jsonObject{"resources": []any{}})
+	gcePool      = infrastructureKind("GCPMachinePool", "v1beta1", "Ready", jsonObject{"instanceType": "n2-standard-2"})
 	gkePool      = infrastructureKind("GCPManagedMachinePool", "v1beta1", "GKEMachinePoolReady", jsonObject{"imageType": "COS_CONTAINERD"})
 	rosaPool     = infrastructureKind("ROSAMachinePool", "v1beta2", "RosaMachinePoolReady", jsonObject{"version": "4.18.1"})
 	eksPlane     = managedKind{
@@ -28,14 +29,15 @@ var (
 // action is something that a user or a provider does to a pool.
 type action func(*managedPool)
 
-func upgrade(p *managedPool)     { p.setVersion("v1.33.0") }
-func downgrade(p *managedPool)   { p.setVersion("v1.32.0") }
-func nothing(*managedPool)       {}
-func fails(p *managedPool)       { p.fails() }
-func recovers(p *managedPool)    { p.recovers() }
-func turnsBusy(p *managedPool)   { p.reports("Info", "creating or updating") }
-func gkeBegins(p *managedPool)   { p.mark(p.group, "GKEMachinePoolUpdating", "", "") }
-func gkeFinishes(p *managedPool) { p.mark(p.group, "GKEMachinePoolUpdating", "Info", "") }
+func upgrade(p *managedPool)       { p.setVersion("v1.33.0") }
+func downgrade(p *managedPool)     { p.setVersion("v1.32.0") }
+func nothing(*managedPool)         {}
+func fails(p *managedPool)         { p.fails() }
+func recovers(p *managedPool)      { p.recovers() }
+func turnsBusy(p *managedPool)     { p.reports("Info", "creating or updating") }
+func showsVersions(p *managedPool) { p.reportsVersions = true }
+func gkeBegins(p *managedPool)     { p.mark(p.group, "GKEMachinePoolUpdating", "", "") }
+func gkeFinishes(p *managedPool)   { p.mark(p.group, "GKEMachinePoolUpdating", "Info", "") }
 
 func listsInstances(ids ...string) action { return func(p *managedPool) { p.lists(ids...) } }
 
@@ -69,6 +71,8 @@ type timeline struct {
 	kind           managedKind
 	before, change action
 	moments        []reaction
+	// beforeSync is a further edit that the sync applies together with the change.
+	beforeSync action
 	// missed is how many moments pass before wait starts. If it is 0, wait starts before the sync.
 	missed int
 	// args replace those that name the commit. wait then starts right after the sync.
@@ -123,11 +127,27 @@ var timelines = map[string]timeline{
 		kind: eksPlane, change: setsField("addons", []jsonObject{{"name": "vpc-cni", "version": "v2"}}), neverDone: true,
 		moments: []reaction{{time.Minute, fails}, {5 * time.Minute, fails}},
 	},
+	"a second commit sets another instance type during the update": {
+		kind: eksPool, change: setsInstanceType("m6i.large"), wantText: "overtaken by a later change",
+		moments: []reaction{{5 * time.Minute, setsInstanceType("m7i.large")}, {15 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
+	},
+	"the sync skips to a second commit": {
+		kind: scalingGroup, change: setsInstanceType("m6i.large"), beforeSync: setsInstanceType("m7i.large"),
+		moments: []reaction{{15 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
+	},
+	"wait starts after the rollout of a second commit": {
+		kind: eksPool, change: setsInstanceType("m6i.large"), missed: 3,
+		moments: []reaction{{5 * time.Minute, setsInstanceType("m7i.large")}, {20 * time.Minute, listsInstances("d", "e", "f")}, {time.Hour, nothing}},
+	},
 	"the versions of the kubelets show that the upgrade was not needed": {
 		kind: gkePool, change: upgrade,
 		before: func(p *managedPool) {
 			p.reportsVersions, p.kubelets = true, map[string]string{"a": "v1.33.0", "b": "v1.33.0", "c": "v1.33.0"}
 		},
+	},
+	"the provider leaves the replacement to the user": {
+		kind: gcePool, before: showsVersions, change: upgrade, wantText: "to be replaced manually",
+		moments: []reaction{{30 * time.Minute, nothing}, {time.Minute, listsInstances("d", "e", "f")}},
 	},
 	"a pool that is named gets two minutes and a warning": {
 		kind: eksPool, change: upgrade, args: []string{"mp/web", "-n", "prod"}, wantText: "cannot confirm that they run v1.33.0",
@@ -163,6 +183,10 @@ var timelines = map[string]timeline{
 		kind: eksPool, change: func(p *managedPool) { p.edit(p.pool, "replicas", 4) },
 		moments: []reaction{{time.Minute, listsInstances("a", "b", "c", "d")}},
 	},
+	"a pool is scaled whose outdated instances are left to the user": {
+		kind: gcePool, before: committedEarlier(upgrade, showsVersions), change: func(p *managedPool) { p.edit(p.pool, "replicas", 4) },
+		moments: []reaction{{time.Minute, listsInstances("a", "b", "c", "d")}}, wantText: "left waiting by design",
+	},
 	"an empty pool is upgraded": {
 		kind: eksPool, change: upgrade,
 		before: committedEarlier(func(p *managedPool) { p.edit(p.pool, "replicas", 0) }, listsInstances()),
@@ -178,6 +202,10 @@ var timelines = map[string]timeline{
 	"an edit that EKS has refused is reverted, and wait starts later": {
 		kind: eksPool, before: committedEarlier(setsInstanceType("typo"), fails), change: setsInstanceType("m5.large"), missed: 2,
 		moments: []reaction{{time.Second, recovers}, {5 * time.Minute, nothing}},
+	},
+	"an edit that EKS has refused is reverted, and wait starts before the provider recovers": {
+		kind: eksPool, before: committedEarlier(setsInstanceType("typo"), fails), change: setsInstanceType("m5.large"), missed: 1,
+		moments: []reaction{{time.Second, nothing}, {10 * time.Second, recovers}, {2 * time.Minute, nothing}},
 	},
 	"an upgrade that GKE has silently refused is reverted": {
 		kind: gkePool, before: committedEarlier(upgrade, nothing), change: downgrade,
@@ -218,6 +246,9 @@ func (test timeline) play(t *testing.T) {
 	run := p.wait(test.args...)
 	if !startsAfterSync {
 		require.True(t, run.Running(), "before the sync:\n%s", run.Output())
+		if test.beforeSync != nil {
+			test.beforeSync(p)
+		}
 		p.publish()
 	}
 
@@ -230,7 +261,9 @@ func (test timeline) play(t *testing.T) {
 	if test.neverDone {
 		require.True(t, run.Running(), run.Output())
 	} else {
-		require.False(t, run.Running() && run.Running(), run.Output())
+		if run.Running() { // A fixed time may end only in the last of these polls.
+			require.False(t, run.Running(), run.Output())
+		}
 		run.Exits(program.ExitOK)
 	}
 	require.Contains(t, run.Output(), test.wantText)
