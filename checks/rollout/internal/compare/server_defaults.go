@@ -44,15 +44,27 @@ func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 // serverSetFields lists the fields of a stored spec that the manifest omits, and that no manifest has set.
 func serverSetFields(stored, manifest *model.Object) []model.Value {
 	owned := ownership.Of(stored, convertedLike)
-	fields := lists.Map(owned.Get("spec").Unowned(stored.Get("spec"), manifest.Get("spec")), func(f ownership.Field) model.Value { return f.Value })
-
-	// The controller writes a join token into the KubeadmConfig of a MachinePool. That kind is read without managedFields.
-	token := []string{"spec", "joinConfiguration", "discovery"}
-	if stored.Kind == "KubeadmConfig" && stored.Find(token...).Present() && !manifest.Find(token...).Present() && !owned.Certain() {
-		fields = append(fields, stored.Find(token...))
+	fields := lists.Map(owned.Get("spec").Unowned(stored.Get("spec"), manifest.Get("spec")), valueOfField)
+	if stored.Kind == "KubeadmConfig" && !owned.Certain() { // That kind is read without managedFields.
+		fields = append(fields, joinTokenFields(stored, manifest)...)
 	}
 	return fields
 }
+
+// joinTokenFields returns what the controller has written into the KubeadmConfig of a MachinePool, so that its
+// machines can join. The manifest may have other settings beside it, as in "discovery: {timeout: 10m}".
+func joinTokenFields(stored, manifest *model.Object) []model.Value {
+	inCluster, written := stored.Find("spec", "joinConfiguration"), manifest.Find("spec", "joinConfiguration")
+	for _, key := range []string{"discovery", "bootstrapToken"} {
+		inCluster, written = inCluster.Find(key), written.Find(key)
+		if inCluster.Present() && !written.Present() {
+			return []model.Value{inCluster}
+		}
+	}
+	return lists.Map(ownership.None().Unowned(inCluster, written), valueOfField)
+}
+
+func valueOfField(f ownership.Field) model.Value { return f.Value }
 
 // convertedLike is InVersionOf for the kinds whose conversion is compiled in. It returns any other object
 // unchanged, because its provider may have renamed fields.
