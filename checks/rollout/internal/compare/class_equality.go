@@ -38,7 +38,10 @@ func (m *assessment) sameContent(oldClass, newClass *blueprint) bool {
 		old := m.oldStore.data(oldClass.classAndTemplates[i])
 		changed := m.newStore.data(newClass.classAndTemplates[i])
 		bothReadable := old != nil && changed != nil
-		if !bothReadable || !reflect.DeepEqual(old["spec"], changed["spec"]) {
+		if !bothReadable {
+			return false
+		}
+		if !reflect.DeepEqual(old["spec"], changed["spec"]) && !convertsToStoredSpec(oldClass.classAndTemplates[i], newClass.classAndTemplates[i]) {
 			return false
 		}
 	}

@@ -19,6 +19,17 @@ func IsAlreadyStored(stored, manifest *model.Object) bool {
 	return err == nil && !slices.ContainsFunc(edits, func(e edit) bool { return !e.addsOrRemoves() || !isEmpty(e.value()) })
 }
 
+// convertsToStoredSpec reports whether a cluster that stores v1beta2 turns a v1beta1 manifest into the spec that it
+// already has. Its v1beta1 view of a ClusterClass has a namespace in each reference, for example, which it does not store.
+// Unlike IsAlreadyStored, it tells "default: false" from no default.
+func convertsToStoredSpec(stored, manifest *model.Object) bool {
+	if manifest.Version() != "v1beta1" || !ownership.IsFromCluster(stored) || !showsV1Beta2(stored) {
+		return false
+	}
+	edits, err := findEdits(inStorageVersion(stored).Get("spec"), inStorageVersion(manifest).Get("spec"))
+	return err == nil && len(edits) == 0
+}
+
 // inStorageVersion converts one of Cluster API's own kinds to v1beta2, as its webhook does.
 func inStorageVersion(o *model.Object) *model.Object {
 	if o.Version() != "v1beta1" || engine.TypeOf(o.APIVersion, o.Kind) == nil {
