@@ -61,7 +61,8 @@ func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	after := t.assessment.newStore
 	for _, source := range sources {
 		for i, e := range source.edits {
-			if !e.isTemplateRename && !source.omitsControllerField(e) && len(out) < maxEdits {
+			isRealEdit := !source.omitsControllerField(e) && !isRespelledByCluster(source.old, e)
+			if !e.isTemplateRename && isRealEdit && len(out) < maxEdits {
 				out = append(out, candidateEdit{
 					cause:    t.causeWithPatches(source, e),
 					reverted: sync.OnceValue(func() *objectStore { return source.revert(after, i) }),

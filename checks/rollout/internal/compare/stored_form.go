@@ -2,6 +2,7 @@ package compare
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -28,6 +29,25 @@ func convertsToStoredSpec(stored, manifest *model.Object) bool {
 	}
 	edits, err := findEdits(inStorageVersion(stored).Get("spec"), inStorageVersion(manifest).Get("spec"))
 	return err == nil && len(edits) == 0
+}
+
+// isRespelledByCluster reports whether an edit only comes from the way in which a cluster writes one of Cluster API's
+// own kinds as v1beta1. Such an edit is no cause of a rollout.
+func isRespelledByCluster(stored *model.Object, e edit) bool {
+	if stored.Version() != "v1beta1" || engine.TypeOf(stored.APIVersion, stored.Kind) == nil || !ownership.IsFromCluster(stored) {
+		return false
+	}
+	switch path := e.value().Path(); {
+	case strings.Contains(path, "].value"), strings.Contains(path, ".schema"):
+		return false // The cluster keeps the values of variables and patches as they are.
+	case strings.HasSuffix(path, ".ref.namespace"):
+		return e.addsOrRemoves() && e.value().Text() == stored.Namespace
+	case e.addsOrRemoves():
+		return e.value().Blank()
+	case strings.HasSuffix(strings.ToLower(path), "timeout"):
+		return durationOf(e.old) == durationOf(e.new)
+	}
+	return false
 }
 
 // inStorageVersion converts one of Cluster API's own kinds to v1beta2, as its webhook does.
