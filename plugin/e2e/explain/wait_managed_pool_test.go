@@ -119,6 +119,14 @@ var timelines = map[string]timeline{
 		kind: gkePool, change: upgrade,
 		moments: []reaction{{time.Second, gkeBegins}, {20 * time.Minute, gkeFinishes}},
 	},
+	"GKE first finishes an earlier update": {
+		kind: gkePool, before: committedEarlier(setsField("imageType", "UBUNTU_CONTAINERD"), gkeBegins), change: upgrade, wantText: "an earlier update was running",
+		moments: []reaction{{5 * time.Minute, gkeFinishes}, {30 * time.Second, gkeBegins}, {20 * time.Minute, gkeFinishes}, {2 * time.Minute, nothing}},
+	},
+	"GKE reports an earlier update and the awaited one without a pause, and wait starts late": {
+		kind: gkePool, before: committedEarlier(setsField("imageType", "UBUNTU_CONTAINERD"), gkeBegins), change: upgrade, missed: 1,
+		moments: []reaction{{time.Minute, nothing}, {40 * time.Minute, gkeFinishes}, {2 * time.Minute, nothing}},
+	},
 	"GKE refuses the upgrade, while an autoscaler changes its instances": {
 		kind: gkePool, change: upgrade, missed: 1, neverDone: true, wantText: "no status tells a finished update from a refused one",
 		moments: []reaction{{3 * time.Minute, listsInstances("a", "b", "x")}, {30 * time.Minute, nothing}},

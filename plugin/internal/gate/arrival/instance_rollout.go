@@ -37,6 +37,9 @@ const (
 	instancesMayBeNew
 	// instancesUndated means that later writes have hidden whether the pool has rolled since the sync.
 	instancesUndated
+	// instancesInEarlierUpdate means that the provider reported an update before the sync. The change's own update
+	// follows that one, perhaps without a pause that a poll could see.
+	instancesInEarlierUpdate
 	// instancesRolled means that the rollout is over, or that the pool's health shows the rest of it.
 	instancesRolled
 )
@@ -46,7 +49,7 @@ type instanceRollout struct {
 	state instanceState
 	// before is from the last poll before the sync, or else from the first poll. previous is from the latest.
 	before, previous instanceRecord
-	// quietSince is when an instance was last replaced. It is used in the state instancesMayBeNew.
+	// quietSince is when an instance was last replaced or, in the state instancesInEarlierUpdate, when an update ended.
 	quietSince time.Time
 	// errorPredatesSync is true if the provider failed before the sync. If no poll was that early, it is true if
 	// the provider still shows an error from that time, or has recovered since.
@@ -70,7 +73,7 @@ func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.
 	// A second commit may set yet another instance type, and the old instances must still be replaced.
 	isOvertaken := slices.ContainsFunc(pool.edits, func(e *edit) bool { return p.follower.progressOf(e).wasOvertakenButNotUndone() })
 	if !isOvertaken && !p.hasEditWithStatus(pool, applied) { // The sync has not begun.
-		*r = instanceRollout{state: instancesAreOld, before: current, previous: current, errorPredatesSync: current.fails}
+		*r = instanceRollout{state: current.stateBeforeChange(), before: current, previous: current, errorPredatesSync: current.fails}
 		return propagation.Delay{}, false
 	}
 	if r.state == instancesNotPolled {
@@ -111,13 +114,23 @@ func (p *poll) rolloutAtFirstPoll(pool *Pool, live propagation.Pool, current ins
 	return r
 }
 
+// stateBeforeChange is the state of a pool whose instances the change has not reached.
+func (r instanceRecord) stateBeforeChange() instanceState {
+	if r.isUpdating {
+		return instancesInEarlierUpdate
+	}
+	return instancesAreOld
+}
+
 // stateSince says what the timestamps of one poll show of a rollout that a sync has caused.
 func (r instanceRecord) stateSince(synced time.Time, showsVersion bool) instanceState {
 	blocks := provider.BlocksDuringUpdate(r.group.Kind)
 	switch {
 	case r.hasUpdateCondition() && !r.updatedAt.Before(synced):
 		return instancesRolled
-	case r.hasUpdateCondition(), r.listedAt.Before(synced): // Without an update, only scaling has changed the instances.
+	case r.hasUpdateCondition(): // Without an update, only scaling has changed the instances.
+		return r.stateBeforeChange()
+	case r.listedAt.Before(synced):
 		return instancesAreOld
 	case blocks && r.listedAt.Sub(synced) < propagation.ProviderGracePeriod: // The reconcile that began the update wrote the list.
 		return instancesAreOld
@@ -162,13 +175,24 @@ func (p *poll) latestArrival(pool *Pool) time.Time {
 func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
 	if current.version != r.previous.version {
 		// A topology passes a version on only after its control plane has it, so earlier signs had other causes.
-		r.state, r.before = instancesAreOld, r.previous
+		r.state, r.before = r.previous.stateBeforeChange(), r.previous
 	}
 	old := current.countAlsoIn(r.before)
 	if old < r.previous.countAlsoIn(r.before) {
 		r.quietSince = now
 	}
+	wasUpdating := r.previous.isUpdating
 	r.previous = current
+
+	if r.state == instancesInEarlierUpdate {
+		if wasUpdating {
+			r.quietSince = slices.MaxFunc([]time.Time{now, current.updatedAt}, time.Time.Compare)
+		}
+		if !current.isUpdating && now.Sub(r.quietSince) >= propagation.ProviderGracePeriod {
+			r.state = instancesRolled
+		}
+		return
+	}
 
 	reportsUpdate := current.isUpdating || current.updatedAt.After(r.before.updatedAt)
 	allAreNew := old == 0 && len(current.instances) > 0
@@ -203,6 +227,8 @@ func (r *instanceRollout) describe(live propagation.Pool) string {
 	switch {
 	case r.state == instancesMayBeNew:
 		return fmt.Sprintf("up to %s may still be replaced, and no status tells whether the rollout has finished; waiting up to %s for the next one", old, propagation.InstanceTimeout)
+	case r.state == instancesInEarlierUpdate:
+		return fmt.Sprintf("an earlier update was running when the change arrived; waiting until the provider has reported no update for %s", propagation.ProviderGracePeriod)
 	case current.hasUpdateCondition():
 		return "the change rolls this pool, but the provider reports no update, and no status tells a finished update from a refused one; " + whereToLook
 	case provider.BlocksDuringUpdate(current.group.Kind):
