@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -32,7 +33,11 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 	}
 
 	dropped, found := p.droppedReplicas()
-	if !found || mayHideReplicas(p.new) {
+	if mayHideReplicas(p.new) {
+		return
+	}
+	if !found {
+		m.noteUnprovenRemoval(p)
 		return
 	}
 
@@ -53,11 +58,31 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 	p.UnderWay = false // this change causes the deletion, even if a rollout had already begun
 }
 
+// noteUnprovenRemoval says that a pool may shrink, if its manifest lacks replicas and the base cannot show whether the
+// previous manifest had them. That is no verdict, because it would block every sync of a pool that is scaled by hand.
+func (m *assessment) noteUnprovenRemoval(p *pool) {
+	if p.topology != nil || !p.hasDefaultSize() || !ownership.IsFromCluster(p.old) || p.new.Get("spec", "replicas").Exists() {
+		return
+	}
+	oldSize, _ := p.old.Get("spec", "replicas").Int()
+	if newSize, _ := m.defaultReplicas(p, oldSize); newSize < oldSize && ownership.HidesRemovals(p.old) {
+		p.notes = append(p.notes, model.NotEvaluated{
+			ID: "previous-manifest", Object: p.new.Ref(),
+			Because: fmt.Sprintf("the base does not show whether the change removes spec.replicas of %s, which would shrink it from %d machines to %d", p.title(), oldSize, newSize),
+			How:     "set spec.replicas, or check the change with --base-ref",
+		})
+	}
+}
+
+// hasDefaultSize reports whether Cluster API's webhook gives the updated pool a size if it has none.
+func (p *pool) hasDefaultSize() bool {
+	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
+	return p.old != nil && p.Rolls != Refused && slices.Contains(supportedKinds, p.Kind)
+}
+
 // droppedReplicas finds the replicas field that the change removes from an existing pool.
 func (p *pool) droppedReplicas() (_ DroppedReplicas, found bool) {
-	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
-	updated := p.old != nil && p.Rolls != Refused
-	if !updated || !slices.Contains(supportedKinds, p.Kind) {
+	if !p.hasDefaultSize() {
 		return DroppedReplicas{}, false
 	}
 

@@ -377,6 +377,12 @@ var kinds = []Kind{
 		Optional: true,
 	},
 	{
+		ID:       "previous-manifest",
+		Title:    "A manifest has no replicas, and the cluster or dump does not show whether the previous one had them",
+		Fix:      "Set spec.replicas, check the change with --base-ref, or save the dump with --show-managed-fields.",
+		Optional: true,
+	},
+	{
 		ID:       NestedRelease,
 		Title:    "A preflight did not render a HelmRelease, Application or similar object that the sync applies",
 		Fix:      "Check edits of the object with --base-ref in CI.",
