@@ -34,7 +34,8 @@ func checkInputDefault(in *Input, want contract.Input, v *module.Variable, out *
 	}
 	f := newFinding(v.Default.NameRange, "var."+want.Name, "var.%s has a default but needs none, "+
 		"because the Cluster API Terraform provider always sets this variable", want.Name)
-	if want.Default == contract.NoDefault {
+	refusesNull := !boolArgument(v.Nullable, true) // Terraform then refuses default = null.
+	if want.Default == contract.NoDefault || refusesNull {
 		out.Report(withFix(f, "remove the default from the variable block", fix.RemoveArgument(in.fileOf(v.Default.NameRange), v.Default)))
 		return
 	}

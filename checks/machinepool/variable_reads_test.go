@@ -42,3 +42,17 @@ func TestAVariableIsEditedOnlyIfTheModuleStaysValid(t *testing.T) {
 		})
 	}
 }
+
+func TestAVariableThatRefusesNullGetsNoNullDefault(t *testing.T) {
+	const text = `-- module/main.tf --
+variable "captf_cluster_outputs" {
+  type     = any
+  nullable = false
+  default  = { region = "west" }
+}
+`
+	found := of(Evaluate(input(t, text, module.Terraform)).Findings, "input/default")
+	require.Len(t, found, 1)
+	assert.Equal(t, "remove the default from the variable block", found[0].Fix.Description)
+	assert.NotEmpty(t, found[0].Fix.Edits)
+}
