@@ -2,6 +2,8 @@ package check
 
 import (
 	"os"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -10,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 const (
@@ -150,6 +153,43 @@ func TestAnApprovalCoversOnlyTheLargeScaleDownThatItShowed(t *testing.T) {
 			gateSince(t, "HEAD", tc.code)
 		})
 	}
+}
+
+func TestAnApprovalByDigestCoversOnlyTheLargeScaleDownThatItShowed(t *testing.T) {
+	for name, tc := range map[string]struct {
+		approved, later string
+		code            int
+	}{
+		"a rollout":                          {"30", "30", 0},
+		"a rollout, and then a typing error": {"30", "3", 1},
+		"a large one":                        {"12", "12", 0},
+		"a large one that grows":             {"12", "1", 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterManifests(t, strings.Replace(meadowPool, "replicas: 3", "replicas: 30", 1))
+			textEdit{"v1.32.0", "v1.32.1", "replicas: 30", "replicas: " + tc.approved}.write(t)
+			approveWorkTreeByDigest(t)
+			textEdit{"replicas: " + tc.approved, "replicas: " + tc.later}.write(t)
+			gateSince(t, "HEAD", tc.code)
+		})
+	}
+}
+
+// approveWorkTreeByDigest approves the change of one pool with the command that a preflight would print.
+func approveWorkTreeByDigest(t *testing.T) {
+	t.Helper()
+	approveWorkTree(t)
+	files, err := filepath.Glob("rollout-approvals/*.yaml")
+	require.NoError(t, err)
+	require.Len(t, files, 1)
+	text, err := os.ReadFile(files[0])
+	require.NoError(t, err)
+	require.NoError(t, os.Remove(files[0]))
+
+	entry := regexp.MustCompile(`(?s)subject: (\S+).*?digest: "?(\w+)`).FindStringSubmatch(string(text))
+	require.NotNil(t, entry, string(text))
+	got := program.Run(t, "approve", "--reason", "reviewed", entry[1]+"@"+entry[2])
+	require.Zero(t, got.Code, got.Stdout+got.Stderr)
 }
 
 func TestUpdatedApprovalStaysUsedUp(t *testing.T) {

@@ -197,7 +197,7 @@ func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
 	var records []approvalRecord
 	for _, arg := range o.pools {
 		subject, digest, _ := strings.Cut(arg, "@")
-		e := approval.Entry{Subject: subject, Digest: digest, Reason: o.reason}
+		e := approval.EntryFromDigest(subject, digest, o.reason)
 		if err := e.Validate(); err != nil {
 			return nil, fmt.Errorf("%q is not POOL@DIGEST as a preflight Job prints it: %w", arg, err)
 		}

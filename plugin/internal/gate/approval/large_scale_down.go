@@ -2,6 +2,7 @@ package approval
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -29,6 +30,17 @@ func (s Subject) sizeSources() []Source {
 		return nil
 	}
 	return []Source{noLargeScaleDown}
+}
+
+// EntryFromDigest returns the entry for `approve POOL@DIGEST`. That command does not know the size of a worker pool,
+// so each gets noLargeScaleDown. If the preflight showed a large scale-down, the digest covers it.
+func EntryFromDigest(subject, digest, reason string) Entry {
+	e := Entry{Subject: subject, Digest: digest, Reason: reason}
+	kind, _, _ := strings.Cut(subject, "/")
+	if slices.Contains([]string{"MachineDeployment", "MachinePool", "MachineSet", "NodePool"}, kind) {
+		e.Sources = []Source{noLargeScaleDown}
+	}
+	return e
 }
 
 // mayHaveShownScaleDown reports whether the pool rolls and has a large scale-down, and an entry says nothing
