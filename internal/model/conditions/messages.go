@@ -39,13 +39,13 @@ func (c Condition) ScalingBlocked() bool {
 }
 
 // WouldLackTemplate reports whether a pool that is not scaling up says that a template for new machines is missing.
-func (c Condition) WouldLackTemplate() bool {
+func WouldLackTemplate(c Condition) bool {
 	namesMissingObject := strings.Contains(c.Message, " does not exist") || strings.Contains(c.Message, " do not exist")
 	return c.Type == "ScalingUp" && strings.Contains(c.Message, "would be blocked because") && namesMissingObject
 }
 
 // LacksEtcdMember reports whether etcd has no member for a Machine, in the words of either API version.
-func (c Condition) LacksEtcdMember() bool {
+func LacksEtcdMember(c Condition) bool {
 	saysSo := strings.Contains(c.Message, "have an etcd member for Node") || strings.Contains(c.Message, "Missing etcd member")
 	return c.Type == "EtcdMemberHealthy" && saysSo
 }

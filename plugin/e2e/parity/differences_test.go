@@ -88,7 +88,7 @@ func furtherGroups(objects []*object, verbs ...string) []rbacv1.PolicyRule {
 // ManifestWork does, or belongs to a provider with its own API group. In the cases, such a group is below example.com or example.org.
 func needsFurtherGroup(o *object) bool {
 	kind := model.GroupKind(kindOf(o))
-	isOfProduct := kinds.RoleOf(kind) == kinds.Product || strings.HasSuffix(kind.Group, ".cattle.io")
+	isOfProduct := kinds.RoleOf(kind) == kinds.Product || strings.HasSuffix(kind.Group, ".cattle.io") || kind.Group == "infrastructure.giantswarm.io"
 	return isOfProduct || manifest.IsWrapper(kind) || kind.Kind == "ResourceSet" || strings.Contains(kind.Group, "example.")
 }
 

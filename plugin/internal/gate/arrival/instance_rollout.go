@@ -179,14 +179,14 @@ func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
 	}
 	old := current.countAlsoIn(r.before)
 	if old < r.previous.countAlsoIn(r.before) {
-		r.quietSince = now
+		r.quietSince = later(now, current.listedAt) // The provider may have written while the poll was reading.
 	}
 	wasUpdating := r.previous.isUpdating
 	r.previous = current
 
 	if r.state == instancesInEarlierUpdate {
 		if wasUpdating {
-			r.quietSince = slices.MaxFunc([]time.Time{now, current.updatedAt}, time.Time.Compare)
+			r.quietSince = later(now, current.updatedAt)
 		}
 		if !current.isUpdating && now.Sub(r.quietSince) >= propagation.ProviderGracePeriod {
 			r.state = instancesRolled
@@ -200,6 +200,13 @@ func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
 	if reportsUpdate || allAreNew || hasSettled {
 		r.state = instancesRolled
 	}
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
 }
 
 // showsEditedVersion reports whether the change edits the pool's version, and the pool's health shows which

@@ -6,9 +6,6 @@ metadata:
   creationTimestamp: '2026-09-01T08:00:00Z'
   resourceVersion: '1'
   uid: acmecluster-shop
-  managedFields:
-  - manager: kustomize-controller
-    operation: Apply
-    apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-    fieldsV1: {"f:spec": {"f:region": {}, "f:image": {}}}
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion": "infrastructure.cluster.x-k8s.io/v1beta1", "kind": "AcmeCluster", "spec": {"region": "north", "image": "node-1"}}'
 spec: {region: north, machineDefaults: {image: node-1}}

@@ -52,7 +52,7 @@ func missingTemplate(in *Input) []observation {
 	pool := in.Tree.Pool
 	c := pool.Condition("ScalingUp")
 	predatesEdit := c.ObservedGeneration > 0 && c.ObservedGeneration < pool.Generation()
-	if !c.WouldLackTemplate() || predatesEdit || !in.Tree.IsRollingOut() || in.Tree.Paused {
+	if !conditions.WouldLackTemplate(c) || predatesEdit || !in.Tree.IsRollingOut() || in.Tree.Paused {
 		return nil
 	}
 

@@ -42,7 +42,7 @@ func abnormalConditionStep(in *Input, m *tree.Object) (observation, bool) {
 
 	// A missing member in turn explains why etcd restarts.
 	for _, o := range all {
-		if chosen.unmet.SpecialCase == UnhealthyControlPlaneMember && o.unmet.Condition.LacksEtcdMember() {
+		if chosen.unmet.SpecialCase == UnhealthyControlPlaneMember && conditions.LacksEtcdMember(o.unmet.Condition) {
 			chosen.unmet.Condition = o.unmet.Condition
 			break
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -71,7 +72,7 @@ func adviceForMemberPod(unmet steps.Unmet) string {
 	case lacksStaticPod(unmet):
 		return "that component's pod was never started, or has been removed: check its manifest in /etc/kubernetes/manifests, " +
 			"and the bootstrap and kubelet logs on " + hostPlaceholder
-	case unmet.Condition.LacksEtcdMember() && staticPod(unmet) != "":
+	case conditions.LacksEtcdMember(unmet.Condition) && staticPod(unmet) != "":
 		return "read the log of etcd with crictl on the host, or in the workload cluster: " + shell.Command("kubectl logs -n kube-system %s", staticPod(unmet))
 	case staticPod(unmet) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
@@ -94,7 +95,7 @@ var components = map[string]string{
 // staticPod returns the name of the pod that a control plane member reports as failed, or "".
 func staticPod(unmet steps.Unmet) string {
 	component := components[unmet.Condition.Type]
-	if unmet.Condition.LacksEtcdMember() {
+	if conditions.LacksEtcdMember(unmet.Condition) {
 		component = "etcd"
 	}
 	pod := component + "-" + unmet.Object.Find("status", "nodeRef", "name").Text()
