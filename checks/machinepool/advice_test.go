@@ -70,8 +70,8 @@ func adviceCases() map[string][]advised {
 	rolls := []advised{
 		{clouds: "aws", fault: edit(`"$Latest"`, "aws_launch_template.lt.latest_version"), says: `set launch_template.version = "$Latest"`},
 		{clouds: "google", fault: edit(`"REFRESH"`, `"REPLACE"`), says: `set update_policy.minimal_action = "REFRESH"`},
-		{clouds: "azure", fault: edit(`"Manual"`, `"Rolling"`), says: `set upgrade_mode = "Manual", so`},
-		{clouds: "azure", fault: edit(`"Manual"`, `"Rolling"`, flags, flagsOn), says: "reimage_on_manual_upgrade = false"},
+		{clouds: "azure", fault: edit(`"Manual"`, `"Rolling"`, "custom_data", "user_data"), says: `set upgrade_mode = "Manual", so`},
+		{clouds: "azure", fault: edit(`"Manual"`, `"Rolling"`, "custom_data", "user_data", flags, flagsOn), says: "reimage_on_manual_upgrade = false"},
 		{clouds: "oci", fault: edit("input = var.kubernetes_version", "input = [var.kubernetes_version, local.user_data]"), says: "in the argument input of terraform_data.roll"},
 		{clouds: "oci", fault: edit("[terraform_data.roll]", "[terraform_data.roll, oci_core_instance_configuration.cfg]"), says: "a change of oci_core_instance_configuration.cfg does not replace"},
 		{clouds: "aws", fault: edit(trigger, "triggers_replace = [var.kubernetes_version, local.user_data]"), says: "in the argument triggers_replace of terraform_data.roll"},

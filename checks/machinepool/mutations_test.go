@@ -520,7 +520,7 @@ func TestMutationsOfAzure(t *testing.T) {
 		{name: "version not in the name", old: "-${substr(sha256(jsonencode(var.kubernetes_version)), 0, 8)}", new: "", want: []string{"error pool/version-no-roll"}},
 		{
 			name: "version not in the name, automatic", old: "-${substr(sha256(jsonencode(var.kubernetes_version)), 0, 8)}", new: "", also: []string{"\"Manual\"", "\"Automatic\""},
-			want: []string{"error pool/bootstrap-rolls", "error pool/labels-roll", "info pool/version-suffix-lost"},
+			want: []string{"warning pool/bootstrap-rolls", "info pool/version-suffix-lost"},
 		},
 		{name: "name ignored", old: "[instances]", new: "[instances, name]", want: []string{"error pool/version-no-roll"}},
 		{
