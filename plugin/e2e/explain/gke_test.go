@@ -141,7 +141,8 @@ func TestBrokenManagedPoolIsNotHealthy(t *testing.T) {
 
 func TestARefusalOfGKEIsReadFromItsEvents(t *testing.T) {
 	s := fakekube.New(t)
-	s.Kinds = append(fixture.ClusterAPIServer(t).Kinds, gkePool.Kind, fakekube.Kind{Version: "v1", Resource: "events", Kind: "Event"})
+	s.Kinds = fixture.ClusterAPIServer(t).Kinds
+	s.Kinds = append(s.Kinds, gkePool.Kind, fakekube.Kind{Version: "v1", Resource: "events", Kind: "Event"})
 	s.Add(t, fixture.Read(t, casetest.Dir(t, "event-only-a")+"/input.yaml"))
 
 	got := program.RunLive(t, s.Kubeconfig(t, "prod", "east"), "explain", "mp/web", "--now", "2026-09-20T09:45:00Z")

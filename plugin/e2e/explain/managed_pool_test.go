@@ -64,7 +64,8 @@ type playedObject struct {
 // newManagedPool returns a pool with the instances a, b and c, which has been at rest for a day.
 func newManagedPool(t *testing.T, kind managedKind) *managedPool {
 	p := &managedPool{t: t, kind: kind, clock: waittest.NewClock(), server: fakekube.New(t), clone: t.TempDir()}
-	p.server.Kinds = append(fixture.ClusterAPIServer(t).Kinds, kind.Kind)
+	p.server.Kinds = fixture.ClusterAPIServer(t).Kinds
+	p.server.Kinds = append(p.server.Kinds, kind.Kind)
 	newObject := func(apiVersion, kind string, spec jsonObject) *playedObject {
 		return &playedObject{apiVersion: apiVersion, kind: kind, spec: maps.Clone(spec), conditions: map[string]jsonObject{}, generation: 1, editedAt: p.clock.Now()}
 	}
