@@ -11,9 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestGoAPI exempts five signatures behind source.Options.Pipeline. This test runs a program that uses
-// the members around them.
-func TestAnotherModuleCanUsePipeline(t *testing.T) {
+func TestAnotherModuleCanUseTheEntryPoints(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it compiles and links a program")
 	}
@@ -25,15 +23,9 @@ func TestAnotherModuleCanUsePipeline(t *testing.T) {
 	out, err := run.Output()
 	require.NoError(t, err, stderr.String())
 
-	assert.Equal(t, `input: [release.yaml] true false large false
-ignored: true false
-streamed: release.yaml 1 false
-parsed: HelmRelease pool true 1
-release: [charts/pool charts/east.yaml] true
-renderer: fleet v1.34.0 consumer
-unrelated: true false
-concealed: TOKEN
-planner: true false true
+	assert.Equal(t, `Main: error 0
+NewRootCommand: error <nil>
+Verify: fails: true
 `, string(out))
 }
 

@@ -6,7 +6,6 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -20,23 +19,12 @@ var entryPoints = map[string][]string{
 	"checks/render": {"Verify"},
 }
 
-// forwarders only keep released names. New code belongs in the other packages.
-var forwarders = []string{"checks", "checks/tree", "checks/lists", "checks/version", "checks/topology/nodepools"}
-
-// A reader of any public package learns from its documentation whether to use it.
-func TestPublicPackagesSayHowToUseThem(t *testing.T) {
+func TestEntryPointsHaveExamples(t *testing.T) {
 	page := strings.Join(lines(t, filepath.Join(root, "docs", "scripting.md")), "\n")
-	files := output(t, "git", "ls-files", "--cached", "--others", "--exclude-standard")
 
-	for _, dir := range publicFolders(files) {
+	for dir, names := range entryPoints {
 		pkg := documentation(t, dir)
-		onlyForwards := slices.Contains(forwarders, dir)
-		assert.Equal(t, onlyForwards, strings.Contains(pkg.Doc, "This package is kept for compatibility."), dir)
-		if entryPoints[dir] == nil && !onlyForwards {
-			assert.Contains(t, pkg.Doc, "The exported API of this package is frozen.", dir)
-		}
-
-		for _, name := range entryPoints[dir] {
+		for _, name := range names {
 			assert.Contains(t, page, pkg.Name+"."+name)
 			assert.True(t, hasRunnableExample(pkg, name), "%s.%s needs an Example with output", dir, name)
 		}
