@@ -34,8 +34,8 @@ func BenchmarkFingerprint(b *testing.B) {
 			b.SetBytes(int64(len(data)))
 			b.ReportAllocs()
 			for b.Loop() {
-				if _, err := Fingerprint([]Rendered{{Name: "c", Bundles: [][]byte{data}}}); err != nil {
-					b.Fatal(err)
+				if err := Verify(Pinned{}, 1, []Rendered{{Name: "c", Bundles: [][]byte{data}}}); err == nil {
+					b.Fatal("an empty pin matches")
 				}
 			}
 		})

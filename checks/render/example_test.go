@@ -15,20 +15,14 @@ func renderWorker(token string) []byte {
 // the test fails when the output changes and the two do not move together.
 func ExampleVerify() {
 	const renderVersion = 7
-	pinned := render.Pinned{Version: 7, Fingerprint: "sha256:0deb7afed3ea7c51b7a88a8f1e6a3f1d"}
-
 	cases := []render.Rendered{{Name: "worker", Bundles: [][]byte{renderWorker("one"), renderWorker("two")}}}
-	fingerprint, err := render.Fingerprint(cases)
-	if err != nil {
-		fmt.Println(err)
-		return
-	}
-	err = render.Verify(pinned, renderVersion, cases)
-	fmt.Println("another output under the same version fails:", err != nil)
 
-	pinned.Fingerprint = fingerprint
-	fmt.Println("as pinned:", render.Verify(pinned, renderVersion, cases))
+	// The error gives the values to pin.
+	fmt.Println(render.Verify(render.Pinned{}, renderVersion, cases))
+
+	pinned := render.Pinned{Version: 7, Fingerprint: "sha256:7ea306eaa0aee8687d8f8d417392a0a84b65fb02026b3103755ef91eccc56984"}
+	fmt.Println(render.Verify(pinned, renderVersion, cases))
 	// Output:
-	// another output under the same version fails: true
-	// as pinned: <nil>
+	// version and output changed: pin version 7 and fingerprint sha256:7ea306eaa0aee8687d8f8d417392a0a84b65fb02026b3103755ef91eccc56984
+	// <nil>
 }

@@ -9,8 +9,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // secretMark is hashed in place of a secret value. It is not a JSON string, so no real value can equal
@@ -25,18 +23,11 @@ type Digests struct {
 	Documents map[string]map[string]string
 }
 
-// Digest returns the fingerprints of outputs. Pins store them, so the hashed form must not change:
+// digestOf returns the fingerprints of outputs. Pins store them, so the hashed form must not change:
 // cases sorted by name, each starting with its name; documents sorted by identity, each starting with
 // it; then one line for each path, with path, kind and value as JSON strings separated by spaces. It
 // uses UTF-8 and LF.
-//
-// Callers store the result, so for compatibility it leaves out each string that contains a secret. The
-// digests of NewSide also cover the other text of such a string.
-func Digest(outputs []Output) Digests {
-	return digestWithScripts(lists.Map(outputs, Output.withoutScripts))
-}
-
-func digestWithScripts(outputs []Output) Digests {
+func digestOf(outputs []Output) Digests {
 	outputs = slices.Clone(outputs)
 	slices.SortFunc(outputs, func(a, b Output) int { return strings.Compare(a.Case, b.Case) })
 	total := sha256.New()

@@ -66,9 +66,14 @@ func fingerprint(t *testing.T, bundles ...string) string {
 	for _, b := range bundles {
 		c.Bundles = append(c.Bundles, []byte(b))
 	}
-	fp, err := Fingerprint([]Rendered{c})
+	return sideOfCases(t, []Rendered{c}).Digests.Fingerprint
+}
+
+func sideOfCases(t *testing.T, cases []Rendered) *Side {
+	t.Helper()
+	outputs, err := outputsOf(cases, Options{})
 	require.NoError(t, err)
-	return fp
+	return NewSide(Version{}, nil, outputs)
 }
 
 // restyle writes a document with other key order, quoting, comments, flow style
@@ -221,8 +226,8 @@ func FuzzFlatten(f *testing.F) {
 			return
 		}
 		options := Options{OpenEmbedded: true, Ignore: Globs{"/x*"}}
-		a := Digest([]Output{Case{Renders: []Render{r}}.Merge(options)})
-		b := Digest([]Output{Case{Renders: []Render{r}}.Merge(options)})
+		a := digestOf([]Output{Case{Renders: []Render{r}}.Merge(options)})
+		b := digestOf([]Output{Case{Renders: []Render{r}}.Merge(options)})
 		require.Equal(t, a, b)
 	})
 }

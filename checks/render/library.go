@@ -14,25 +14,8 @@ type Rendered struct {
 	Bundles [][]byte
 }
 
-// Fingerprint returns "sha256:" and 64 hexadecimal digits over the output of all cases, without
-// secrets. It fails if a bundle is not valid YAML or JSON, repeats a key, or has other documents than
-// the rest of its case.
-//
-// Callers store the result, so for compatibility it leaves out first lines such as #cloud-config, and the whole
-// of a script that contains a secret. The fingerprint in an error of Verify covers them, and Verify accepts both.
-func Fingerprint(cases []Rendered) (string, error) {
-	outputs, err := outputsOf(cases, Options{})
-	if err != nil {
-		return "", err
-	}
-	return NewSide(Version{}, nil, outputs).withoutScripts().withoutFirstLines().Digests.Fingerprint, nil
-}
-
 // Verify compares what the cases render, and the renderer's version, with a pin.
 // It returns nil when both are as pinned; otherwise an error that says what to do.
-//
-// A fingerprint from Fingerprint, or from a release up to v0.18.0, does not cover scripts that contain a secret.
-// To get one that does, without raising the version, pass an empty pin once and copy the values from the error.
 func Verify(pin Pinned, version int64, cases []Rendered) error {
 	outputs, err := outputsOf(cases, Options{})
 	if err != nil {
@@ -46,8 +29,9 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 	}
 	switch c.Verdict() {
 	case OK:
-		if version != pin.Version && c.HeadAgainst(pin.Side()).omitsScripts() {
-			return fmt.Errorf("the version changed, and the pin does not cover scripts that contain a secret: pin version %d and fingerprint %s", version, got)
+		if scripts := c.unpinnedScripts(); len(scripts) > 0 {
+			return fmt.Errorf("the pin does not cover %s, so it cannot show whether that text has changed: raise the version only if it has, and pin version %d and fingerprint %s",
+				lists.JoinAtMost(scripts, maxNamedStrings), version, got)
 		}
 		return nil
 	case MissingBump:

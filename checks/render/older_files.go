@@ -18,13 +18,13 @@ import (
 // A pin with "scripts: true" may have either form. The two never have the same digest, so the pin's digest of the
 // file decides.
 //
-// Unchanged output passes with a pin of any age. The report says what the pin does not cover, and to pin again:
+// Unchanged output needs no bump with a pin of any age. The report says what the pin does not cover, and to pin again:
 //
 //   - If the pin has a file in the older form, and that form drops words such as TOKEN=, pinLacksText is set.
 //     An info then says that edits of the words next to the secrets pass.
 //   - A pin without "scripts: true", as up to v0.18.0, has mayLackScripts. It has every file in the older form, and
 //     may omit a manifest's whole script with a secret. The script's olderEntries are then compared in its place,
-//     and a not-evaluated note says that edits of the script are not checked.
+//     and render/files-unpinned fails until the pin is renewed.
 //   - A pin with "scripts: true" and the newer form of each file gets neither message.
 
 // olderFileEntry adds to the result of mergeText what reports must say about it.

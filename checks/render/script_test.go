@@ -156,7 +156,7 @@ func TestAWholeSecretIsLeftOutAsBefore(t *testing.T) {
 		pairs[tokens[0]+" in a Secret"] = [2]string{inBase64(tokens[0] + "\n"), inBase64(tokens[1] + "\n")}
 	}
 
-	want := Digest(sideOfTexts(t, Options{}, "one", "two").Outputs)
+	want := sideOfTexts(t, Options{}, "one", "two").Digests
 	for name, secrets := range pairs {
 		t.Run(name, func(t *testing.T) {
 			head := sideOfTexts(t, Options{}, secrets[0], secrets[1])
@@ -225,7 +225,7 @@ func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
 	}
 }
 
-func TestVerifyCoversScriptsAndAcceptsOlderFingerprints(t *testing.T) {
+func TestVerifyCoversScriptsAndRenewsOlderFingerprints(t *testing.T) {
 	cases := func(script string) []Rendered {
 		bundle := func(token string) []byte { return []byte(inField("value", inBase64(inCloudConfig(script+token)))) }
 		return []Rendered{{Name: "worker", Bundles: [][]byte{bundle("aaaa"), bundle("bbbb")}}}
@@ -237,11 +237,9 @@ func TestVerifyCoversScriptsAndAcceptsOlderFingerprints(t *testing.T) {
 	require.ErrorContains(t, Verify(pinned, 3, cases("join --force ")), "the output changed and the version did not")
 
 	older := Pinned{Version: 3, Fingerprint: fingerprint(t, "value: one", "value: two")}
-	require.NoError(t, Verify(older, 3, cases("join ")))
+	require.ErrorContains(t, Verify(older, 3, cases("join ")), "pin version 3 and fingerprint "+pinned.Fingerprint)
+	require.ErrorContains(t, Verify(older, 3, cases("join -f ")), "the pin does not cover /value")
 	require.ErrorContains(t, Verify(older, 4, cases("join -f ")), "pin version 4 and fingerprint")
-	stored, err := Fingerprint(cases("join "))
-	require.NoError(t, err)
-	assert.Equal(t, older.Fingerprint, stored)
 
 	assert.ErrorContains(t, Verify(Pinned{}, 3, cases("curl https://api/join/")), "it misses some edits of /value")
 }

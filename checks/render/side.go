@@ -35,9 +35,9 @@ func (s *Side) hasOnlyDigests() bool { return s.Outputs == nil }
 
 // NewSide returns a Side with the digests of outputs.
 func NewSide(v Version, versionErr error, outputs []Output) *Side {
-	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: digestWithScripts(outputs)}
+	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: digestOf(outputs)}
 	if rest, found := withoutChartLabel(outputs); found {
-		s.fingerprintWithoutChartLabel = digestWithScripts(rest).Fingerprint
+		s.fingerprintWithoutChartLabel = digestOf(rest).Fingerprint
 	}
 	return s
 }

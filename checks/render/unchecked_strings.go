@@ -13,20 +13,13 @@ func noteUncheckedStrings(c *Comparison, out *model.Sink) {
 			out.Skip(model.NotEvaluated{ID: "embedded", Because: because + ": " + lists.JoinAtMost(names, maxNamedStrings), How: how})
 		}
 	}
-	pinOmitsScripts := c.comparesOnlyWithPin() && c.HeadAgainst(c.Pinned.Side()).omitsScripts()
 
 	openDocuments := "set spec.openEmbedded: true in the RenderPin, or use --open-embedded"
 	if c.HasPin {
 		openDocuments = "run `render-version pin --open-embedded`, which sets spec.openEmbedded in the RenderPin"
 	}
-	isDroppedDocument := func(e Entry) bool { return e.Document && (pinOmitsScripts || e.scriptDigest() == "") }
+	isDroppedDocument := func(e Entry) bool { return e.Document && e.scriptDigest() == "" }
 	note("these values are embedded documents that contain a secret, so other changes in them are not detected", isDroppedDocument, openDocuments)
-
-	if pinOmitsScripts {
-		note("the RenderPin does not cover scripts and other text that contain a secret, so edits of these are not checked",
-			func(e Entry) bool { return e.scriptDigest() != "" && !e.Document },
-			"run "+c.PinCommand+" to record them, which needs no version bump")
-	}
 
 	useDummySecret := "give each secret in them the same dummy value in all renders"
 	if c.HasPin {

@@ -158,8 +158,8 @@ func TestDroppedDocuments(t *testing.T) {
 				renders = append(renders, r)
 			}
 			head := NewSide(Version{Number: 7}, nil, []Output{Case{Renders: renders}.Merge(Options{OpenEmbedded: c.open})})
-			older := &Pinned{Version: 7, Fingerprint: Digest(head.Outputs).Fingerprint}
-			require.Len(t, model.Run(Rules(), &Comparison{Head: head, Pinned: older}).NotEvaluated, c.told)
+			older := &Pinned{Version: 7, Fingerprint: head.withoutScripts().Digests.Fingerprint}
+			require.Len(t, (&Comparison{Head: head, Pinned: older}).unpinnedScripts(), c.told)
 			require.Empty(t, model.Run(Rules(), &Comparison{Head: head, Base: head}).NotEvaluated)
 		})
 	}
