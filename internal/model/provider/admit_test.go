@@ -59,6 +59,8 @@ var admissionRows = map[string][]string{
 		"doubted base: dump, updateConfig: {<maxUnavailable: 1|maxUnavailablePercentage: 25>}",
 		"accepted base: trimmed, updateConfig: {<maxUnavailable: 1|maxUnavailablePercentage: 25>}",
 		"accepted updateConfig: {maxUnavailablePercentage: <25|50>}",
+		"refused updateConfig: {maxUnavailable: 1<|, maxUnavailablePercentage: 25>}",
+		"refused base: trimmed, updateConfig: {maxUnavailable: 1<|, maxUnavailablePercentage: 25>}",
 		"refused <roleName: a|>", "doubted <|roleName: a>", "refused <|remoteAccess: {public: false}>",
 		"accepted remoteAccess: {<|public: false>}", "refused <|eksNodegroupName: a>", "doubted <|subnetIDs: []>", "accepted base: dump, <|subnetIDs: []>",
 		"doubted metadata: {name: " + strings.Repeat("a", 60) + "}, <|eksNodegroupName: capa_hash>",

@@ -82,9 +82,12 @@ errorsOfUpdates:
   EKSControlPlaneReconciliationFailed: EKSControlPlaneUpdating
 
 # Machine pools whose controller blocks during an update. It lists the new instances only at the end, and
-# reports a refusal in a condition.
+# reports a refusal in a condition. The patterns match the errors that a running update causes, which therefore
+# stay until it ends.
 blockDuringUpdates:
-- AWSManagedMachinePool
+  AWSManagedMachinePool:
+  - failed to wait for nodegroup to be active # The provider waits 30 minutes at a time.
+  - "nodegroup config: .*ResourceInUseException" # EKS refuses a second update while one runs.
 
 # Conditions that may be open on an object that is in order. Without a reason, any will do.
 harmlessConditions:

@@ -2,6 +2,7 @@ package provider
 
 import (
 	_ "embed" // for links.yaml
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -121,7 +122,13 @@ func UpdateBehindError(reason string) string { return statusFacts().ErrorsOfUpda
 
 // BlocksDuringUpdate reports whether the controller of a kind of machine pool writes nothing until an update ends.
 func BlocksDuringUpdate(kind string) bool {
-	return slices.Contains(statusFacts().BlockDuringUpdates, kind)
+	_, blocks := statusFacts().BlockDuringUpdates[kind]
+	return blocks
+}
+
+// IsErrorOfBlockingUpdate reports whether the message of a machine pool's error is one that a running update causes.
+func IsErrorOfBlockingUpdate(kind, message string) bool {
+	return slices.ContainsFunc(statusFacts().BlockDuringUpdates[kind], func(p *regexp.Regexp) bool { return p.MatchString(message) })
 }
 
 // IsHarmlessCondition reports whether a provider's condition says nothing about health.
@@ -143,25 +150,25 @@ type harmlessCondition struct {
 
 // statusFile is links.yaml, which says how to interpret the status of providers' objects.
 type statusFile struct {
-	Links               []Link              `json:"links"`
-	BareMetal           []string            `json:"bareMetal"`
-	ProviderHooks       []string            `json:"providerHooks"`
-	RoutineErrors       []string            `json:"routineErrors"`
-	RefusableActivities []string            `json:"refusableActivities"`
-	UpdatingStates      []StatusValue       `json:"updatingStates"`
-	UpdateConditions    map[string]string   `json:"updateConditions"`
-	AwaitControlPlane   map[string]string   `json:"awaitControlPlane"`
-	ErrorsOfUpdates     map[string]string   `json:"errorsOfUpdates"`
-	BlockDuringUpdates  []string            `json:"blockDuringUpdates"`
-	InstanceFailures    []string            `json:"instanceFailures"`
-	LostInstances       []string            `json:"lostInstances"`
-	TerminalReasons     map[string][]string `json:"terminalReasons"`
-	PoolFailures        []string            `json:"poolFailures"`
-	FirstConditions     []string            `json:"firstConditions"`
-	BootConditions      []string            `json:"bootConditions"`
-	BootLeadMinutes     map[string]int      `json:"bootLeadMinutes"`
-	DefaultDeployments  []defaultDeployment `json:"defaultDeployments"`
-	HarmlessConditions  []harmlessCondition `json:"harmlessConditions"`
+	Links               []Link                      `json:"links"`
+	BareMetal           []string                    `json:"bareMetal"`
+	ProviderHooks       []string                    `json:"providerHooks"`
+	RoutineErrors       []string                    `json:"routineErrors"`
+	RefusableActivities []string                    `json:"refusableActivities"`
+	UpdatingStates      []StatusValue               `json:"updatingStates"`
+	UpdateConditions    map[string]string           `json:"updateConditions"`
+	AwaitControlPlane   map[string]string           `json:"awaitControlPlane"`
+	ErrorsOfUpdates     map[string]string           `json:"errorsOfUpdates"`
+	BlockDuringUpdates  map[string][]*regexp.Regexp `json:"blockDuringUpdates"`
+	InstanceFailures    []string                    `json:"instanceFailures"`
+	LostInstances       []string                    `json:"lostInstances"`
+	TerminalReasons     map[string][]string         `json:"terminalReasons"`
+	PoolFailures        []string                    `json:"poolFailures"`
+	FirstConditions     []string                    `json:"firstConditions"`
+	BootConditions      []string                    `json:"bootConditions"`
+	BootLeadMinutes     map[string]int              `json:"bootLeadMinutes"`
+	DefaultDeployments  []defaultDeployment         `json:"defaultDeployments"`
+	HarmlessConditions  []harmlessCondition         `json:"harmlessConditions"`
 
 	AnnounceAbsentMachines []string `json:"announceAbsentMachines"`
 }

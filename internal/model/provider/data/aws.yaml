@@ -216,11 +216,16 @@ kinds:
   - field: updateConfig.maxUnavailablePercentage
     when: >-
       has(self.updateConfig.maxUnavailablePercentage) && !has(oldSelf.?updateConfig.maxUnavailablePercentage)
-      && (!has(oldSelf.?updateConfig.maxUnavailable) || stored && !trimmed)
+      && !has(self.updateConfig.maxUnavailable) && (!has(oldSelf.?updateConfig.maxUnavailable) || stored && !trimmed)
     message: >-
       it cannot be combined with maxUnavailable, which stays in the stored object if it is a default, so first sync
       maxUnavailable with the value 1, and then replace it
   refused:
+  - field: updateConfig.maxUnavailablePercentage
+    when: has(self.updateConfig.maxUnavailablePercentage) && has(self.updateConfig.maxUnavailable)
+    message: >-
+      cannot be combined with maxUnavailable; if that is a stored default, first sync maxUnavailable with the value 1,
+      and then replace it
   - field: awsLaunchTemplate
     when: has(self.awsLaunchTemplate) != has(oldSelf.awsLaunchTemplate)
     message: cannot be added or removed

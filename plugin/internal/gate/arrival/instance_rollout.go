@@ -156,7 +156,9 @@ func (r instanceRecord) stateSince(synced time.Time, showsVersion bool) instance
 		return instancesAreOld
 	case blocks && r.listedAt.Sub(synced) < propagation.ProviderGracePeriod: // EKS wrote the list when it began the update.
 		return instancesAreOld
-	case blocks && !r.fails, showsVersion: // EKS wrote it when the update ended, or the kubelets show the rest.
+	case blocks && r.fails: // EKS wrote it with an error, and may still be updating, or roll the update back.
+		return instancesAreOld
+	case blocks, showsVersion: // EKS wrote it when the update ended, or the kubelets show the rest.
 		return instancesRolled
 	case r.listedAt.Sub(synced) >= propagation.LongestRefresh(len(r.instances)): // An autoscaler has overwritten a scaling group's time.
 		return instancesUndated

@@ -364,7 +364,7 @@ var table = [...]row{
 		reason:    "A large rollout can take a day.",
 	},
 	InstanceUpdate: {
-		situation:  "A provider is updating a MachinePool that has all its instances, but no Machine objects.",
+		situation:  "A provider is updating a MachinePool that has all its instances, but no Machine objects. Or an EKS node group reports a fault that a running update causes.",
 		start:      "the last activity in the pool",
 		duration:   10 * time.Minute,
 		adjustment: " for each instance, but at least 2 hours and at most 24 hours",

@@ -7,7 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // observeAwaitedControlPlane handles a provider's error that an update of the control plane explains:
@@ -62,6 +64,27 @@ func isErrorOfUpdate(in *Input, controlPlane *tree.Object, c tree.Condition) boo
 		return !c.Changed.Before(update.Changed) && !in.HasLasted(update, limits.AwaitedControlPlane)
 	}
 	return c.Changed.Before(update.Changed) && !in.HasLasted(update, limits.InfrastructureFault)
+}
+
+// showsOnlyErrorOfBlockingUpdate reports whether a MachinePool's error is that of an update which may still be running:
+//
+//	09:00  EKS begins to update twelve nodes, one after the other.
+//	09:30  The provider stops waiting, reports that as an error, and waits again.
+//	10:00  The update ends, and only then does the provider clear the error.
+//
+// Nodes are missing meanwhile, so the group's own status says whether it has ever worked.
+func showsOnlyErrorOfBlockingUpdate(in *Input) bool {
+	group, desired := in.Tree.Infrastructure, in.Tree.Counts.Desired
+	if group == nil || desired == nil || !poolspec.IsTrue(group.Find("status", "ready")) {
+		return false
+	}
+	failures := lists.Filter(group.AbnormalConditions(), func(c tree.Condition) bool {
+		return conditions.IsFailure(c) && c.Type != "Ready" // Ready only sums up the others.
+	})
+	isUnexcused := func(c tree.Condition) bool {
+		return !provider.IsErrorOfBlockingUpdate(group.Kind, c.Message) || !c.HasTime() || in.Clock.IsOverdue(c.Changed, updateLimit(*desired))
+	}
+	return len(failures) > 0 && !slices.ContainsFunc(failures, isUnexcused)
 }
 
 // isLeftoverError reports whether an error only records a read that failed earlier in a running update. The GCP

@@ -30,7 +30,11 @@ func observeReadiness(in *Input, unmet Unmet, earlier UnmetList) (observed obser
 	case isError && isLeftoverError(in, c):
 		return observation{}, false
 	case isError && isErrorOfUpdate(in, unmet.Object, c):
-		unmet.ReportAs, unmet.SpecialCase = Blocking, ProviderFailure
+		unmet.ReportAs, unmet.SpecialCase = Blocking, ErrorOfRunningUpdate
+		return observation{unmet: unmet, limit: noLimit}, true
+	case isError && showsOnlyErrorOfBlockingUpdate(in):
+		unmet.ReportAs, unmet.SpecialCase = Blocking, ErrorOfRunningUpdate
+		unmet.PoolEffect, unmet.explainsPoolStatus = ProvesPendingWork, true
 		return observation{unmet: unmet, limit: noLimit}, true
 	case isError && !alreadyExplained:
 		return observeProviderError(in, unmet), true

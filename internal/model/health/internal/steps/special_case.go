@@ -19,6 +19,7 @@ const (
 	ControlPlaneLooksStable
 	SelectorMismatch
 	ProviderFailure
+	ErrorOfRunningUpdate
 	HealthyMachineWithOldFailure
 	HealthyPoolWithOldFailure
 	FirstControlPlaneMachine
@@ -48,5 +49,6 @@ var blockedByInSpecialCase = map[SpecialCase]string{
 	ControlPlaneLooksStable: ByPreflight,
 	SelectorMismatch:        BySelector,
 	ProviderFailure:         ByInfrastructure,
+	ErrorOfRunningUpdate:    ByInfrastructure,
 	WrongKubelet:            ByNode,
 }

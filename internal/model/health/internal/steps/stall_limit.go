@@ -113,11 +113,14 @@ func runningWorkLimit(in *Input) time.Duration {
 	if _, fails := chain.FailureOf(in.Tree.Infrastructure); fails {
 		return defaultLimit
 	}
+	return updateLimit(*c.Desired)
+}
 
+// updateLimit returns how long a provider may take to update a pool's instances, one after the other.
+func updateLimit(instances int) time.Duration {
 	perInstance := limits.InstanceUpdate.Duration()
 	instancesAtLongestLimit := int(limits.InvisibleProgress.Duration() / perInstance)
-	instances := min(*c.Desired, instancesAtLongestLimit)
-	return max(defaultLimit, time.Duration(instances)*perInstance)
+	return max(limits.NoProgress.Duration(), time.Duration(min(instances, instancesAtLongestLimit))*perInstance)
 }
 
 // progressIsVisible reports whether the input would show a machine that comes, goes or reboots.

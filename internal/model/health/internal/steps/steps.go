@@ -85,7 +85,9 @@ type Result struct {
 // error, overdue or not. It prefers the provider's own condition to a summary or the MachinePool's copy.
 func (r Result) ProviderError() (_ Unmet, found bool) {
 	all := slices.Concat(r.OverdueOrBlocking, r.StillWaiting)
-	errors := slices.DeleteFunc(all, func(unmet Unmet) bool { return unmet.SpecialCase != ProviderFailure })
+	errors := slices.DeleteFunc(all, func(unmet Unmet) bool {
+		return unmet.SpecialCase != ProviderFailure && unmet.SpecialCase != ErrorOfRunningUpdate
+	})
 	if len(errors) == 0 {
 		return Unmet{}, false
 	}

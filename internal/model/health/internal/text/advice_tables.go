@@ -64,6 +64,8 @@ var specialCaseAdvice = map[steps.SpecialCase]string{
 	steps.SelectorMismatch: "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
 	steps.ProviderFailure:  "the provider reports a failure: check the conditions of this object and the provider's logs" + logsPlaceholder,
 
+	steps.ErrorOfRunningUpdate: "a running update can cause this error, which then stays until the update ends; only the cloud shows its progress",
+
 	steps.FirstControlPlaneMachine: "the control plane has never answered: check the console and bootstrap logs (cloud-init, kubeadm init) on " + hostPlaceholder +
 		", and check that the control plane endpoint reaches that host",
 	steps.NodeNeverJoined: "check the console and bootstrap logs on " + hostPlaceholder + "; if the node has joined, compare its spec.providerID with the Machine's: " +

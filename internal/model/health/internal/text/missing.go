@@ -55,6 +55,7 @@ var missingInSpecialCase = map[steps.SpecialCase]string{
 	steps.ControlPlaneLooksStable:      "the pool waits for a control plane that reports no problem",
 	steps.SelectorMismatch:             "a MachineSet does not select its own Machines",
 	steps.ProviderFailure:              "the provider reports a failure",
+	steps.ErrorOfRunningUpdate:         "the provider reports an error that a running update can cause",
 	steps.HealthyMachineWithOldFailure: machinePlaceholder + " works, but its status still reports an old failure",
 	steps.HealthyPoolWithOldFailure:    "the pool works, but its status still reports an old failure",
 	steps.FirstControlPlaneMachine:     machinePlaceholder + " runs, but the cluster's API server has not answered",

@@ -132,6 +132,8 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return countMachines(*c.Total-*c.Desired) + " to be deleted"
 	case diagnosis.Health != cause.Progressing: // the counts are right, so name the object at the root of the failure
 		return diagnosis.Chain[0].Subject() + " to recover"
+	case HasSpecialCase(analysis, steps.ErrorOfRunningUpdate):
+		return "the cloud to finish an update"
 	case HasSpecialCase(analysis, steps.ProviderFailure):
 		return "the provider to recover from an error"
 	case analysis.Tree.IsRollingOut():
