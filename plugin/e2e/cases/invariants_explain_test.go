@@ -10,7 +10,7 @@ import (
 )
 
 // pageOrder has the sections of a pool's page. The cause precedes the advice, and each appears at most once.
-var pageOrder = []string{"Cause", "Waiting", "What to do", "Machines", "What changed", "What happens next", "Notes", "Secrets", "Payload", "Findings"}
+var pageOrder = []string{"Cause", "Waiting", "What to do", "Machines", "What changed", "What happens next", "Notes", "Secrets", "Payload", "Read before you revert an edit or remove a machine", "Findings"}
 
 var (
 	// poolPageHead captures the health and the summary of a page in text or Markdown.

@@ -69,6 +69,16 @@ func (s Style) paint(text string, attributes ...color.Attribute) string {
 // grep. Later lines get the hanging indent. Words and commands are never broken,
 // and a command that ends the text gets a line of its own.
 func (s Style) Wrap(text string, indent, hanging string) string {
+	return s.wrap(text, indent, hanging, s.Width > 0)
+}
+
+// WrapAdvice is like Wrap, but a command that ends the text gets a line of its own even without a
+// terminal, because users copy it from logs and tickets too.
+func (s Style) WrapAdvice(text string, indent, hanging string) string {
+	return s.wrap(text, indent, hanging, true)
+}
+
+func (s Style) wrap(text string, indent, hanging string, setsCommandApart bool) string {
 	width := min(s.Width, MaxWidth)
 	var b strings.Builder
 	b.WriteString(indent)
@@ -79,7 +89,7 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 		n := visibleWidth(part)
 		switch {
 		case previous == "":
-		case s.Width > 0 && (column+1+n > width || text == "" && standsAlone(previous, part)):
+		case s.Width > 0 && column+1+n > width, setsCommandApart && text == "" && standsAlone(previous, part):
 			b.WriteString("\n" + hanging)
 			column = utf8.RuneCountInString(hanging)
 		default:

@@ -101,6 +101,7 @@ const (
 	machinesTitle = "Machines"
 	editsTitle    = "What changed"
 	secretsTitle  = "Secrets"
+	guideTitle    = "Read before you revert an edit or remove a machine"
 )
 
 func (p poolPage) sections(s display.Style) []pageSection {
@@ -122,7 +123,7 @@ func (p poolPage) sections(s display.Style) []pageSection {
 	if p.nodePool != nil {
 		sections = append(sections, secretsSection(s, p.nodePool), payloadSection(s, p.nodePool))
 	}
-	return sections
+	return append(sections, p.guideSection(s))
 }
 
 func (p poolPage) head(s display.Style) pageSection {

@@ -30,6 +30,6 @@ func TestLongPageKeepsTheLastStep(t *testing.T) {
 
 	page := layOutPage(display.Style{}, []pageSection{advice})
 
-	assert.True(t, strings.HasSuffix(page, command+"\n"), page)
+	assert.True(t, strings.HasSuffix(page, "Delete it:\n    "+command+"\n"), page)
 	assert.LessOrEqual(t, strings.Count(page, "\n"), pageLines)
 }

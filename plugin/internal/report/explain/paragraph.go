@@ -90,6 +90,6 @@ func (e paragraph) withShortSeparators() paragraph {
 // Wrap would otherwise collapse the spaces in the label.
 func paragraphText(s display.Style, e paragraph, indent string) string {
 	first := indent + strings.Repeat(" ", e.labelWidth)
-	wrapped := s.Wrap(display.Clean(e.text), first, indent+indent)
+	wrapped := s.WrapAdvice(display.Clean(e.text), first, indent+indent)
 	return strings.TrimRight(indent+e.label+strings.TrimPrefix(wrapped, first), " ")
 }
