@@ -214,7 +214,7 @@ func (s *Source) unpack() (*revision.Tree, error) {
 // treeOnDisk returns the files of the location. Outside of the named paths, it omits what git ignores.
 func (l *location) treeOnDisk(ctx context.Context, in Input) *revision.Tree {
 	if !l.isGit {
-		return revision.Directory(l.root, l.paths()...)
+		return revision.FileSystem(l.root, l.paths())
 	}
 	if in.readsWholeRepository() && in.Kustomize == "" {
 		if t, err := revision.WorkTree(ctx, l.root, l.paths()...); err == nil {

@@ -32,7 +32,7 @@ func Checkout(ctx context.Context, dir string) *Tree {
 		}
 		return data, nil
 	}
-	return directory(dir, read, nil)
+	return directory(dir, read)
 }
 
 // LineEnds controls the trees of Checkout. Releases up to v0.15.0 stored digests of the bytes on disk, so a

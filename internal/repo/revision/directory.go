@@ -12,13 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Directory returns the tree of a folder on disk. Subfolders are listed on first use. If confine is
-// given, links are followed only into those subfolders.
-func Directory(root string, confine ...string) *Tree {
-	return directory(root, diskReader(root), confine)
+// Directory returns the tree of a folder on disk. Subfolders are listed on first use.
+func Directory(root string) *Tree { return directory(root, diskReader(root)) }
+
+// FileSystem returns the tree of a whole file system, for paths that are in no repository. Any file can be
+// read by its name, but a listing of the root has only the named paths, and links are followed only into those.
+func FileSystem(root string, named []string) *Tree {
+	t := Directory(root)
+	t.confine, t.rootListing = named, named
+	return t
 }
 
-func directory(root string, read func(*entry) ([]byte, error), confine []string) *Tree {
+func directory(root string, read func(*entry) ([]byte, error)) *Tree {
 	var listFolder func(*entry) ([]*entry, error)
 	listFolder = func(dir *entry) ([]*entry, error) {
 		found, err := os.ReadDir(filepath.Join(root, filepath.FromSlash(dir.path)))
@@ -30,7 +35,7 @@ func directory(root string, read func(*entry) ([]byte, error), confine []string)
 			return e, d.Name() != ".git" && d.Type()&^(fs.ModeDir|fs.ModeSymlink) == 0
 		}), err
 	}
-	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, folder: &folder{load: listFolder}}, confine: confine}
+	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, folder: &folder{load: listFolder}}}
 }
 
 func diskReader(root string) func(*entry) ([]byte, error) {

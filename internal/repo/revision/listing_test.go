@@ -2,6 +2,8 @@ package revision
 
 import (
 	"io/fs"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,4 +37,17 @@ func TestAListingFindsNestedSubmodules(t *testing.T) {
 // Git stores any name in a tree, although it would not check this one out.
 func TestAFolderCalledDotEnds(t *testing.T) {
 	assert.Equal(t, []string{"./a"}, listing{{path: "./a"}}.tree().Files("."))
+}
+
+func TestFileSystemListsOnlyTheNamedPaths(t *testing.T) {
+	root := t.TempDir()
+	for _, name := range []string{"chart/Chart.yaml", "base.yaml", "other/secret.yaml"} {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), nil, 0o600))
+	}
+
+	tree := FileSystem(root, []string{"chart", "base.yaml"})
+
+	assert.Equal(t, []string{"base.yaml", "chart/Chart.yaml"}, tree.Files("."))
+	assert.Equal(t, []string{"other/secret.yaml"}, tree.Files("other"), "a path that an input refers to")
 }

@@ -28,6 +28,8 @@ type Tree struct {
 	hide func(name string, mode fs.FileMode) bool
 	// confine, if set, lists the folders that links may lead to.
 	confine []string
+	// rootListing, if set, has the files and folders that stand for the root in Files.
+	rootListing []string
 }
 
 // ErrOutside means that a symbolic link leads out of the revision.
@@ -190,6 +192,10 @@ func (t *Tree) Open(name string) (fs.File, error) {
 // Files lists everything below dir that is not a folder, in walk order. It does not
 // follow links below dir.
 func (t *Tree) Files(dir string) []string {
+	if dir == "." && t.rootListing != nil && !slices.Contains(t.rootListing, ".") {
+		return lists.SortedUnique(slices.Concat(lists.Filter(t.rootListing, t.IsFile), lists.FlatMap(t.rootListing, t.Files)))
+	}
+
 	var out []string
 	if e, err := t.findFolder(dir); err == nil {
 		e.walk(func(e *entry) {
