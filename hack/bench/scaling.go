@@ -11,6 +11,8 @@ const (
 	approvedPools      = 5 // in each management cluster
 	poolCharts         = 300
 	valuesPerChart     = 3
+	pluginApplications = 80
+	pluginFiles        = 200
 )
 
 // scalingWorks compare an input with a smaller one, where work could be repeated for each pair of its parts.
@@ -26,7 +28,40 @@ func (s suite) scalingWorks() []work {
 			id: "values/scale", name: fmt.Sprintf("one folder beside %d pool charts and %d values files; a tenth of them", poolCharts, poolCharts*valuesPerChart),
 			ours: s.folderBesideCharts(poolCharts), peer: s.folderBesideCharts(poolCharts / 10), ratio: 10,
 		},
+		{
+			id: "plugins/scale", name: fmt.Sprintf("%d plugin Applications that may read the whole repository; a tenth of them", pluginApplications),
+			ours: s.editBesidePlugins(pluginApplications), peer: s.editBesidePlugins(pluginApplications / 10), ratio: 15,
+		},
 	}
+}
+
+const pluginApplication = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: app-%[1]d, namespace: argocd}
+spec:
+  project: default
+  destination: {server: "https://kubernetes.default.svc", namespace: app-%[1]d}
+  source: {repoURL: "https://git.example.com/platform.git", path: ., plugin: {name: render}}
+`
+
+// editBesidePlugins edits a file that every Application may read. The gate cannot run their plugin, so it fails.
+func (s suite) editBesidePlugins(applications int) command {
+	generate := func(dir string) error {
+		files := map[string]string{"pool.yaml": fmt.Sprintf(standalonePool, "shop", "pool", "v1.33.1")}
+		for i := range applications {
+			files[fmt.Sprintf("apps/app-%d.yaml", i)] = fmt.Sprintf(pluginApplication, i)
+		}
+		for i := range pluginFiles {
+			files[fmt.Sprintf("config/values-%d.yaml", i)] = "replicas: 1\n"
+		}
+		if err := commitBranches(dir, files, nil); err != nil {
+			return err
+		}
+		return writeFile(filepath.Join(dir, "config/values-0.yaml"), "replicas: 2\n")
+	}
+	c := s.passingCheck(fmt.Sprint("plugins-", applications), generate, "--base-ref", "main", "--no-rollout")
+	c.exits = []int{1}
+	return c
 }
 
 // passingCheck runs check in a generated repository, and insists that it passes.

@@ -48,8 +48,10 @@ type Graph struct {
 	// cachedFileUsage is nil until it is needed.
 	cachedFileUsage *usedFiles
 	// These depend on the other units too, so they are cleared when the graph changes.
-	lostByBuild manifest.Memo[buildKey, lostPools]
-	ownedByGaps manifest.Memo[ownedFilesKey, ownedFiles]
+	lostByBuild       manifest.Memo[buildKey, lostPools]
+	pluginContents    manifest.Memo[pluginKey, childContents]
+	changedByLostUnit manifest.Memo[*UnitInfo, []string]
+	ownedByGaps       manifest.Memo[ownedFilesKey, ownedFiles]
 	// looseValuesFiles are the files outside of charts that may hold values.
 	looseValuesFiles []string
 	// parsedFiles are the files that discovery read as manifests.
@@ -154,6 +156,8 @@ func (n *node) rendersEagerly() bool {
 func (g *Graph) expandUntilStable() error {
 	g.exported, g.cachedFileUsage = nil, nil
 	g.lostByBuild = manifest.Memo[buildKey, lostPools]{}
+	g.pluginContents = manifest.Memo[pluginKey, childContents]{}
+	g.changedByLostUnit = manifest.Memo[*UnitInfo, []string]{}
 	g.ownedByGaps = manifest.Memo[ownedFilesKey, ownedFiles]{}
 	for range maxRounds {
 		if err := g.expand(); err != nil {

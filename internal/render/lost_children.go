@@ -1,10 +1,8 @@
 package render
 
 import (
-	"cmp"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
@@ -123,36 +121,26 @@ func (g *Graph) definitionsIn(name string) []*Object {
 // followDefinition lists the units that lead to pools, among def and its descendants.
 func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) []*node {
 	id := ID{def.Kind, def.Namespace, def.Name}
-	if seen[def] || depth == maxDepth || n.isSelfOrAncestor(id, def) {
+	if seen[def] || n.isSelfOrAncestor(id, def) {
 		return nil
 	}
 	seen[def] = true
 
-	child := n.planDetachedChild(id, def)
+	child := n.detachedChild(id, def)
+	contents := child.examine(n.Graph)
 	if child.isIgnored {
 		return nil
 	}
-	// Render the child only if the graph would do so at once: if that is free, or may reveal further units.
-	if child.rendersEagerly() && len(child.downloads) == 0 {
-		child.Render()
-	}
-
-	// A patch or variable of the parent may complete the path, which can then lead anywhere.
-	isIncomplete := child.missingFolder != "" || strings.Contains(def.Find("spec", "path").Text(), "${")
-	hasPools := isIncomplete || child.findPoolEvidence() != noPools
-	below := lists.Filter(child.objects(), func(o *Object) bool { return manifest.IsUnit(o.Object) })
-	if !child.isRendered() || child.isUnbuilt() {
-		hasPools = hasPools || child.hasUnreadableDefinitions()
-		below = append(below, child.definitionsOnlyInFiles()...)
-	}
 
 	var found []*node
-	for _, next := range below {
-		found = append(found, child.followDefinition(next, seen, depth+1)...)
+	if depth+1 < maxDepth {
+		for _, next := range contents.below {
+			found = append(found, child.followDefinition(next, seen, depth+1)...)
+		}
 	}
 	// A unit that is only above the pools counts too, because its inputs can change them. For example, an
 	// ApplicationSet may read the parameters of its Applications from files.
-	if hasPools || len(found) > 0 {
+	if contents.hasPools || len(found) > 0 {
 		found = append(found, child)
 	}
 	return found
@@ -167,36 +155,20 @@ func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 		return
 	}
 
+	changedInputs := func(n *node) []string {
+		return lists.Filter(n.inputFiles, func(name string) bool {
+			// Adding an unchanged file would alter the gap's digest, which users' existing approvals must match.
+			return !g.fileUsage().read[name] && g.Tree.ID(name) != g.Other.ID(name)
+		})
+	}
+	var files []string
 	for _, n := range u.lostPools().units {
 		for _, l := range n.lookups {
 			if isConfigMapOrSecret(l.ref) && l.ref.Name != "" {
 				gap.MayRead.Objects = append(slices.Clip(gap.MayRead.Objects), kinds.Link{Kind: l.ref.Kind, Name: l.ref.Name})
 			}
 		}
-		for _, name := range n.inputFiles {
-			if g.fileUsage().read[name] { // A unit in the graph reads it.
-				continue
-			}
-			// Adding an unchanged file would alter the gap's digest, which users' existing approvals must match.
-			if g.Tree.ID(name) != g.Other.ID(name) { // It differs between the revisions.
-				gap.MayRead.Files = append(slices.Clip(gap.MayRead.Files), name)
-			}
-		}
+		files = append(files, g.changedByLostUnit.Get(n.UnitInfo, func() []string { return changedInputs(n) })...)
 	}
-}
-
-// planDetachedChild plans a child of n without adding it to the graph, and without downloads.
-func (n *node) planDetachedChild(id ID, def *Object) *node {
-	child := &node{
-		id:             id,
-		definition:     def,
-		parent:         n,
-		discoveredRoot: n.discoveredRoot,
-		destination:    cmp.Or(DestinationOf(def.Object), n.destination),
-		sources:        new(remoteSources),
-		offline:        true,
-	}
-	child.topUnit = cmp.Or(n.topUnit, child)
-	n.Graph.plan(child)
-	return child
+	gap.MayRead.Files = append(slices.Clip(gap.MayRead.Files), files...)
 }

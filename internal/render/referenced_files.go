@@ -67,28 +67,16 @@ func (r referenceSearch) visit(name, workDir string) {
 	r.found[name] = true
 
 	dir := path.Dir(name)
-	folders := lists.Distinct([]string{dir, workDir})
-	var next []string
-	switch extension := path.Ext(name); {
-	case path.Base(name) == discover.ChartFile:
-		next = r.localDependencies(name)
-	case discover.IsMarker(name) && discover.IsHelmfile(r.Tree, r.store, name):
+	if discover.IsMarker(name) && discover.IsHelmfile(r.Tree, r.store, name) {
 		workDir = dir // a file with a standard name, such as helmfile.yaml, is run in its own folder
-		next = r.namedByHelmfile(name, []string{dir})
-	case r.isPartOfHelmfile(name):
-		next = r.namedByHelmfile(name, folders)
-	case extension == ".gotmpl":
-		for _, text := range expandForReleases(r.readText(name), r.releases) {
-			next = append(next, r.readByTemplate(text, folders)...)
-		}
-	case slices.Contains([]string{".sh", ".bash", ".jsonnet", ".libsonnet"}, extension):
-		next = r.namedByScript(r.readText(name), folders)
-	case valuesfile.HasName(name):
-		for _, reference := range fileReference.FindAllStringSubmatch(r.readText(name), -1) {
-			next = append(next, r.namedByScript(reference[1], folders)...)
-		}
 	}
-
+	search := func() []string { return r.namedBy(name, lists.Distinct([]string{dir, workDir})) }
+	var next []string
+	if len(r.releases) == 0 { // Many units may read the same files.
+		next = OncePerGraph(r.Graph, fileVisit{name, workDir}, search)
+	} else {
+		next = search()
+	}
 	for _, file := range next {
 		r.visit(file, workDir)
 	}
@@ -98,6 +86,28 @@ func (r referenceSearch) visit(name, workDir string) {
 	if discover.IsHelmfile(r.Tree, r.store, name) {
 		r.visit(name, dir)
 	}
+}
+
+// namedBy lists the files that one file names, by paths that may start at any of the folders.
+func (r referenceSearch) namedBy(name string, folders []string) []string {
+	var files []string
+	switch extension := path.Ext(name); {
+	case path.Base(name) == discover.ChartFile:
+		return r.localDependencies(name)
+	case r.isPartOfHelmfile(name):
+		return r.namedByHelmfile(name, folders)
+	case extension == ".gotmpl":
+		for _, text := range expandForReleases(r.readText(name), r.releases) {
+			files = append(files, r.readByTemplate(text, folders)...)
+		}
+	case slices.Contains([]string{".sh", ".bash", ".jsonnet", ".libsonnet"}, extension):
+		return r.namedByScript(r.readText(name), folders)
+	case valuesfile.HasName(name):
+		for _, reference := range fileReference.FindAllStringSubmatch(r.readText(name), -1) {
+			files = append(files, r.namedByScript(reference[1], folders)...)
+		}
+	}
+	return files
 }
 
 // fileReference matches a value that helmfile takes from another file, such as ref+file://sizes.yaml.
