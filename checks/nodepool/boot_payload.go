@@ -42,8 +42,11 @@ func payloadFaults(p *Pool) []health.Fault {
 	if failure.reason == "" {
 		fault.Remedy = "the ignition server has reported nothing about the payload, so read its log: " +
 			shell.Command("kubectl logs deployment/ignition-server -n %s", p.ControlPlaneNamespace) + model.ContextFlag(p.Object)
-		fault.Finding.Fix = &model.Fix{Description: fault.Remedy}
 	}
+	if kind := failure.mismatchedContent(); kind != nil {
+		fault.Remedy = p.hashMismatchRemedy(kind, failure.secretName)
+	}
+	fault.Finding.Fix = &model.Fix{Description: fault.Remedy}
 
 	// Give the server time before the pool counts as stuck. Waiting does not repair an invalid configuration.
 	if failure.reason != "InvalidConfig" {

@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // missingUserDataFaults returns a fault for each bootstrap Secret that machines need and that does not
@@ -26,7 +26,7 @@ func missingUserDataFaults(p *Pool) []health.Fault {
 		if !p.inputHasAllSecrets() {
 			return []health.Fault{p.unverifiableFault(rule)}
 		}
-		if secret.isExpectedlyGone(p) {
+		if secret.isExpectedlyGone(p) || secret.isLeftToRollout(p) {
 			continue
 		}
 
@@ -150,21 +150,14 @@ func (secret bootstrapSecret) reportedUser() secretUser {
 	return secret.users[0]
 }
 
-// strandedMachine returns a Machine that needs the Secret although the pool now boots new machines from
-// another one. The operator never writes such a Secret again.
-func (secret bootstrapSecret) strandedMachine(p *Pool) (*model.Object, bool) {
-	u := secret.reportedUser()
-	poolUsesAnother := p.Workload != nil && p.Workload.Reference != secret.name
-	return u.object, poolUsesAnother && u.needsSecret && u.object.GroupKind() == machineKind
-}
-
 func (secret bootstrapSecret) remedy(p *Pool) string {
-	if m, stranded := secret.strandedMachine(p); stranded {
-		return "the pool now boots new machines from another Secret, so delete this Machine if it still has no Node; in the management cluster: " +
-			shell.Command("kubectl delete machine.cluster.x-k8s.io %s -n %s", m.Name, m.Namespace) + model.ContextFlag(p.Object)
-	}
-	if p.isPausedOrBlocked() {
-		return "end the pause, or fix the error that stops the HyperShift operator; the operator writes the Secrets again only when it can reconcile the NodePool"
+	switch m, stranded := secret.strandedMachine(p); {
+	case stranded:
+		return p.strandedMachineRemedy(m)
+	case p.stepOfLastFailure() != reconcile.None:
+		return "the HyperShift operator writes the Secrets again only when it can reconcile the NodePool, so fix the error that stops it, and end any pause" + p.costOfResuming()
+	case p.Paused():
+		return "the HyperShift operator writes the Secrets again only after the pause, so remove spec.pausedUntil" + p.costOfResuming()
 	}
 	return fix.UserDataMissing
 }
@@ -177,21 +170,19 @@ func (secret bootstrapSecret) missingFinding(p *Pool) model.Finding {
 		f.Related = append(f.Related, model.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the Secret"})
 	}
 
-	if _, stranded := secret.strandedMachine(p); stranded {
-		f.Fix = &model.Fix{Description: secret.remedy(p)}
-	}
 	if secret.allUsersHaveBooted() && p.isKubeVirt() {
-		return withKubeVirtAdvice(p, f)
+		return secret.withKubeVirtAdvice(p, f)
 	}
+	f.Fix = &model.Fix{Description: secret.remedy(p)}
 	return f
 }
 
 // withKubeVirtAdvice completes the finding about machines that run, but that KubeVirt's provider cannot reconcile.
-func withKubeVirtAdvice(p *Pool, f model.Finding) model.Finding {
+func (secret bootstrapSecret) withKubeVirtAdvice(p *Pool, f model.Finding) model.Finding {
 	remedy := "let a rollout replace these machines"
 	switch {
 	case p.UpgradeType == "InPlace":
-		remedy = "delete these Machines one at a time, after saving their local data, because an in-place upgrade replaces none"
+		remedy = secret.inPlaceReplacementAdvice(p)
 	case p.Rollout.Active == Yes:
 		// Every rollout under an older operator looks like this, and the problem ends with the rollout.
 		f.Severity = model.Warning
@@ -199,6 +190,15 @@ func withKubeVirtAdvice(p *Pool, f model.Finding) model.Finding {
 	f.Fix = &model.Fix{Description: remedy + "; the missing Secret does not block their deletion. " +
 		"HyperShift operators before v0.1.80 delete the Secret whenever a rollout begins, so upgrade the operator"}
 	return f
+}
+
+func (secret bootstrapSecret) inPlaceReplacementAdvice(p *Pool) string {
+	for _, u := range secret.users {
+		if reason := p.whyMachineMustStay(u.object); reason != "" {
+			return "an in-place upgrade replaces none of these Machines, but keep them while " + reason
+		}
+	}
+	return "delete these Machines one at a time, after saving their local data, because an in-place upgrade replaces none"
 }
 
 func (secret bootstrapSecret) missingMessage(p *Pool) string {

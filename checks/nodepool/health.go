@@ -104,7 +104,7 @@ func (p *Pool) waitsByDesign() []health.Hold {
 		}
 		out = append(out, health.Hold{
 			Kind: health.HoldPaused, Object: p.Object, Condition: pause, Ends: p.Resumes(),
-			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil from the NodePool, once the reason for the pause is over",
+			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil from the NodePool, once the reason for the pause is over" + p.costOfResuming(),
 		})
 	}
 

@@ -3,7 +3,7 @@ package nodepool
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
@@ -22,7 +22,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 	}
 
 	if block, ok := p.Blocked(); ok {
-		out = append(out, block.fault(p.Object, p.awaitedUpgrade(block)))
+		out = append(out, p.blockFault(block))
 	}
 	if p.silentStop.Step != reconcile.None {
 		out = append(out, p.silentStopFault())
@@ -33,9 +33,10 @@ func (p *Pool) operatorFaults() []health.Fault {
 	return out
 }
 
-// fault converts a condition that stops the operator. If the pool was edited since, the edit may be the
+// blockFault converts a condition that stops the operator. If the pool was edited since, the edit may be the
 // repair. The fault is then advisory: it is reported, but does not change the pool's health.
-func (b Block) fault(pool *model.Object, awaited *health.ControlPlaneUpgrade) health.Fault {
+func (p *Pool) blockFault(b Block) health.Fault {
+	pool, awaited := p.Object, p.awaitedUpgrade(b)
 	c := health.Condition(b.Condition)
 	editedSince, onlyPredicted := b.Over, b.Ahead
 	f := health.Fault{
@@ -45,10 +46,26 @@ func (b Block) fault(pool *model.Object, awaited *health.ControlPlaneUpgrade) he
 	if onlyPredicted {
 		f.Condition = health.Condition{Reason: b.Reason, Message: "the HyperShift operator will refuse the pool's release: " + b.Message}
 	}
-	if onlyPredicted && awaited == nil {
+
+	switch {
+	case awaited != nil:
+		// The control plane's upgrade has its own advice.
+	case p.refusesReleaseAboveControlPlane(b):
+		f.Remedy = "revert spec.release.image, or set a release that is not newer than the control plane's; to keep the release, upgrade HostedCluster " +
+			p.ClusterName + " first, after which the release " + p.rolloutEffect()
+	case onlyPredicted:
 		f.Remedy = "revert spec.release.image"
 	}
 	return f
+}
+
+// refusesReleaseAboveControlPlane reports whether the pool is blocked because its release is newer than the control plane's.
+func (p *Pool) refusesReleaseAboveControlPlane(b Block) bool {
+	if b.Ahead {
+		releases := p.comparedReleases()
+		return olderMinor(releases.Cluster, releases.Wanted)
+	}
+	return b.Type == validRelease && tooNewRelease.MatchString(b.Message)
 }
 
 // inPlaceFault returns the fault of a failed in-place upgrade. Its time comes from the pool's
@@ -59,7 +76,7 @@ func (p *Pool) inPlaceFault() (health.Fault, bool) {
 		return health.Fault{}, false
 	}
 
-	f := health.Fault{Step: health.UpdateMachines, Object: p.Object, Remedy: "fix the error that the in-place upgrade reports; HyperShift retries the upgrade when the node is healthy"}
+	f := health.Fault{Step: health.UpdateMachines, Object: p.Object, Remedy: fix.InPlaceFailed(p.Name)}
 	if w := p.Workload; w != nil {
 		if v := w.Object.Get("metadata", "annotations", AnnotationInPlaceFailed); v.Text() != "" {
 			f.Condition = health.Condition{Reason: InPlaceFailed, Message: "the in-place upgrade failed: " + v.Text()}

@@ -2,6 +2,7 @@ package hazards
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/content"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
@@ -11,14 +12,7 @@ import (
 // nodes only if the name of such an object changes, so a user who rotates a certificate in place leaves
 // them with the old one. That can be detected, because the pool's token Secret has a hash of the content.
 type hashedContent struct {
-	// key is where the token Secret has the hash, such as "pull-secret-hash".
-	key string
-	// description names the object in messages.
-	description string
-	// nameIn returns the object's name in the HostedCluster, or "".
-	nameIn func(payload.Cluster) string
-	// hash finds the object in the input, and hashes its present content.
-	hash func(name string) (hash string, o *model.Object, ok bool)
+	kind *content.Kind
 	// affectsPoolHash reports whether a new content does roll the nodes of a NodePool. Nil means never.
 	affectsPoolHash func(*model.Object) bool
 	// mayBeSynced is true for a pull secret that HyperShift may copy to the existing nodes.
@@ -27,7 +21,7 @@ type hashedContent struct {
 
 // checkContent reports a finding if the content has changed since the operator generated the effective
 // payload (the ignition configuration whose Secrets it maintains).
-func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
+func checkContent(p *nodepool.Pool, out *model.Sink, hashed hashedContent) {
 	if isDeletingOrUnsupported(p) || p.EffectiveHash == "" {
 		return
 	}
@@ -38,7 +32,7 @@ func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 		return
 	}
 
-	name := content.nameIn(payload.NewCluster(p.HostedCluster))
+	name := hashed.kind.NameIn(payload.NewCluster(p.HostedCluster))
 	if name == "" {
 		return
 	}
@@ -49,23 +43,23 @@ func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 		return
 	}
 
-	recorded, readable := payload.Text(token.Object, content.key)
-	hasRecord := readable && isHash(recorded)
-	currentHash, contentObject, known := content.hash(name)
-	switch {
-	case !hasRecord || !known:
+	switch state, o := hashed.kind.Compare(p.Snapshot, p.HostedCluster, token.Object); state {
+	case content.Unknown:
 		noteMissingPayloads(p, out)
-	case recorded != currentHash:
-		consequence := "HyperShift compares only the name, so existing nodes keep the old content. To roll out the new content, give it a new name and set that name in the HostedCluster"
-		if content.affectsPoolHash != nil && content.affectsPoolHash(p.Object) {
+	case content.Unchanged:
+	case content.Edited:
+		consequence := "HyperShift compares only the name, so existing nodes keep the old content. " +
+			"To roll out the new content, give it a new name and set that name in the HostedCluster, which rolls every NodePool of the cluster"
+		if hashed.affectsPoolHash != nil && hashed.affectsPoolHash(p.Object) {
 			consequence = "For this NodePool, HyperShift compares the content too, so the next change of the content rolls the nodes"
 		}
 		var fix *model.Fix // nil selects the rule's advice
-		if content.mayBeSynced {
+		if hashed.mayBeSynced {
 			consequence = "Existing nodes may already receive the new content, but with older releases they keep the old content"
 			fix = &model.Fix{Description: hosted.CheckPullSecretOnNode}
 		}
-		f := newFinding(p, contentObject, contentObject.Get("metadata", "name"), "the content of "+content.description+" "+name+" has changed since the nodes' payload "+p.EffectiveHash+" was generated. "+consequence)
+		f := newFinding(p, o, o.Get("metadata", "name"), "the content of "+hashed.kind.Noun+" "+name+" has changed since the nodes' payload "+p.EffectiveHash+
+			" was generated, so new machines cannot boot once the ignition server has restarted. "+consequence)
 		f.Subject = token.Name
 		f.Fix = fix
 		out.Report(f)

@@ -77,6 +77,15 @@ func (c hazardCase) pool(t *testing.T) *nodepool.Pool {
 	return fleet[0]
 }
 
+// finding returns the first finding of a rule, which must have one.
+func (c hazardCase) finding(t *testing.T, rule string) model.Finding {
+	t.Helper()
+	findings := c.pool(t).Findings
+	i := slices.IndexFunc(findings, func(f model.Finding) bool { return f.Rule == rule })
+	require.NotEqual(t, -1, i, "no finding of %s", rule)
+	return findings[i]
+}
+
 func manifestSnapshot(t testing.TB, text string) *model.Snapshot {
 	t.Helper()
 	s, err := manifests.Read(text)

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // annotationRestored marks a HostedCluster that was restored from a backup.
@@ -16,10 +17,12 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "Auto-repair is off, because a NodePool has lost the record that its machines booted",
 	Why: "When a machine first downloads its ignition payload, HyperShift records that in an annotation on the pool's token Secret. " +
 		"The annotation is lost if the Secret is created again, usually in a restore from a backup. " +
-		"Without the annotation, the HyperShift operator creates no MachineHealthCheck, so unhealthy nodes are not replaced.",
-	Fix:    "To turn auto-repair on again, add the annotation hypershift.openshift.io/ignition-reached: \"True\" to the pool's token Secret, or roll the pool.",
+		"Without the annotation, the HyperShift operator creates no MachineHealthCheck, so unhealthy nodes are not replaced. " +
+		"A MachineHealthCheck that already exists keeps working, so the rule skips that case, and pools without autoRepair.",
+	Fix:    "To turn auto-repair on again, add the annotation hypershift.openshift.io/ignition-reached: \"True\" to the pool's token Secret. The pool's next rollout also turns it on.",
 	Source: "HyperShift, OCPBUGS-77621",
-	Fails: example("", sampleCluster+samplePool, "  name: demo\n", "  name: demo\n  annotations: {hypershift.openshift.io/restored-from-backup: \"true\"}\n",
+	Fails: example("", sampleCluster+samplePool, "  clusterName: demo\n", "  clusterName: demo\n  management: {autoRepair: true}\n",
+		"  name: demo\n", "  name: demo\n  annotations: {hypershift.openshift.io/restored-from-backup: \"true\"}\n",
 		"  version: 4.18.5\n", "  version: 4.18.5\n  replicas: 2\n", "  conditions:\n", "  conditions:\n"+
 			conditionItem("ReachedIgnitionEndpoint", "False", "ignitionNotReached", "")+conditionItem("AllNodesHealthy", "True", "AsExpected", "")),
 	Passes: example("", sampleCluster+samplePool, "  conditions:\n", "  conditions:\n"+
@@ -27,7 +30,7 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	c, _ := p.Conditions.Get(nodepool.ReachedIgnition)
 	notReached := c.False() && c.Reason == "ignitionNotReached"
-	if isDeletingOrUnsupported(p) || !notReached {
+	if isDeletingOrUnsupported(p) || !notReached || !awaitsHealthCheck(p) {
 		return
 	}
 	if !conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available) {
@@ -51,3 +54,9 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Report(newFinding(p, p.Object, c.Value, "the rollout has finished and nodes are ready, but ReachedIgnitionEndpoint is False"+autoRepairIsOff))
 	}
 }}
+
+// awaitsHealthCheck reports whether the pool asks for a MachineHealthCheck that the operator has not created.
+func awaitsHealthCheck(p *nodepool.Pool) bool {
+	created, _ := p.Conditions.Get("AutorepairEnabled")
+	return poolspec.IsTrue(p.Object.Find("spec", "management", "autoRepair")) && !created.True()
+}

@@ -1,8 +1,12 @@
 package hazards
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
@@ -26,4 +30,43 @@ func TestPayloadNotGenerated(t *testing.T) {
 		{name: "written while paused", manifest: sampleSettled, assume: sameAssumed, edits: append(addCondition("ValidGeneratedPayload", "False", "InvalidConfig", ""), pausedNow...), want: want},
 		{name: "the operator does not report it", manifest: sampleSettled},
 	})
+}
+
+func TestAdviceForAHashMismatch(t *testing.T) {
+	const (
+		pullSecretError  = "pull secret does not match hash"
+		bundleError      = "additionalTrustBundle does not match hash"
+		patch            = "kubectl patch secret token-workers-c3481e6f -n clusters-demo -p "
+		removeBundleHash = patch + `'{"data":{"additional-trust-bundle-hash":null}}'`
+	)
+	bundle := func(text string) string {
+		return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ca, namespace: clusters}, data: {ca-bundle.crt: " + text + "}}\n"
+	}
+	hashesCertificates := []string{"    hypershift.openshift.io/nodePoolCurrentRolloutConfig", "    hypershift.openshift.io/nodePoolConfigHashVersion: v2\n    hypershift.openshift.io/nodePoolCurrentRolloutConfig"}
+
+	for _, row := range []struct {
+		name, serverError, objects string
+		edits                      []string
+		// wantCommand is empty if the hash must stay.
+		wantCommand string
+	}{
+		{name: "the input lacks the pull secret", serverError: pullSecretError, wantCommand: patch + `'{"data":{"pull-secret-hash":null}}'`},
+		{name: "the input lacks the bundle", serverError: bundleError, wantCommand: removeBundleHash},
+		{name: "the bundle was edited", serverError: bundleError, objects: bundle("edited"), wantCommand: removeBundleHash},
+		{name: "the hash is right, as after a rename", serverError: bundleError, objects: bundle("recorded")},
+		{name: "an edit of the bundle gives a new token", serverError: bundleError, edits: hashesCertificates},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			data := "  stringData: {reason: InvalidConfig, message: " + row.serverError + ", additional-trust-bundle-hash: '" + payload.Sum("recorded").String() + "'}\n"
+			f := hazardCase{
+				manifest: sampleCluster + textedit.First(sampleSettled, userDataItemStart, data+userDataItemStart) + row.objects,
+				edits:    append([]string{"  pullSecret:", "  additionalTrustBundle: {name: ca}\n  pullSecret:"}, row.edits...),
+			}.finding(t, payloadNotGenerated.ID)
+
+			advice, command, _ := strings.Cut(f.Fix.Description, "; in the management cluster: ")
+			assert.Equal(t, row.wantCommand, command)
+			assert.Contains(t, advice, "HostedCluster demo")
+			assert.Equal(t, row.wantCommand != "", strings.Contains(advice, "Only if it was edited under the same name"))
+		})
+	}
 }

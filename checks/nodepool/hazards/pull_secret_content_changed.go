@@ -2,7 +2,7 @@ package hazards
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/content"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
@@ -12,6 +12,7 @@ var pullSecretContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "The pull secret of a HostedCluster was edited in place, so existing nodes keep the old credentials",
 	Why: "The HyperShift operator starts a rollout when the name of the pull secret changes, but not when its content changes. " +
 		"New credentials under the same name therefore do not reach existing nodes. " +
+		"The pool's token Secret also keeps the hash of the old content, so the ignition server cannot generate the payload after its next restart. " +
 		"On AWS and Azure, HyperShift copies a pull secret to the existing nodes of pools with the upgrade type Replace, so the rule skips that case from release 4.22. Some older releases do the same.",
 	Fix:    "To deliver the new credentials, copy them to a Secret with a new name, and set that name in the HostedCluster's spec.pullSecret.name. This rolls every NodePool of the cluster.",
 	Source: "HyperShift token secret key pull-secret-hash",
@@ -22,18 +23,7 @@ var pullSecretContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if sync == hosted.PullSecretSynced {
 		return
 	}
-	checkContent(p, out, hashedContent{
-		key: "pull-secret-hash", description: "pull secret", nameIn: payload.Cluster.PullSecret,
-		mayBeSynced: sync == hosted.PullSecretMaybeSynced,
-		hash: func(name string) (string, *model.Object, bool) {
-			o, ok := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
-			if !ok {
-				return "", nil, false
-			}
-			raw, state := payload.Field(o, ".dockerconfigjson")
-			return payload.SumList(raw).String(), o, state == payload.Readable
-		},
-	})
+	checkContent(p, out, hashedContent{kind: content.PullSecret, mayBeSynced: sync == hosted.PullSecretMaybeSynced})
 }}
 
 func pullSecretSync(p *nodepool.Pool) hosted.PullSecretSync {

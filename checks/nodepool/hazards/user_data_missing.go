@@ -12,6 +12,7 @@ var userDataMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "A HyperShift machine boots from the user data Secret that its field dataSecretName names, so new machines cannot start without that Secret. " +
 		"The KubeVirt provider also needs the Secret to reconcile a running machine. " +
 		"If all machines that reference the Secret already have an instance (on KubeVirt, a Node), the finding does not affect the pool's health. " +
+		"Except on KubeVirt, there is no finding for an outdated Machine that a rolling update is going to remove. " +
 		"On KubeVirt, the finding is only a warning while a rollout replaces these machines.",
 	Fix:    fix.UserDataMissing,
 	Source: "NodePool Rollout State Machine, cleanupOutdated(); Secret Janitor",

@@ -6,10 +6,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
+
+var onDelete = []string{"spec:\n  replicas: 2\n", "spec:\n  replicas: 2\n  rollout: {strategy: {type: OnDelete}}\n"}
 
 func TestUserDataMissing(t *testing.T) {
 	const here, gone = "user-data-workers-c3481e6f", "user-data-workers-7419af7f"
@@ -34,7 +35,8 @@ func TestUserDataMissing(t *testing.T) {
 		{name: "the old revision of a rollout is scaled down", manifest: machine(here, joined) + "---\n" + scaledDown(here), edits: withoutOld, assume: editAssumed},
 		{name: "a rollout that was given up is scaled down", manifest: machine(gone, joined) + "---\n" + scaledDown(gone), assume: editAssumed},
 		{name: "the old revision wants a machine", manifest: machine(here, joined) + "---\n" + strings.Replace(scaledDown(here), "status: {replicas: 2}", "status: {replicas: 1}", 1), edits: withoutOld, assume: editAssumed, want: []string{"error " + here}},
-		{name: "a machine that has not booted yet", manifest: machine(here, ""), edits: withoutOld, assume: editAssumed, want: []string{"error " + here}},
+		{name: "the rollout removes a machine that has not booted yet", manifest: machine(here, ""), edits: withoutOld, assume: editAssumed},
+		{name: "OnDelete does not", manifest: machine(here, ""), edits: slices.Concat(withoutOld, onDelete), assume: editAssumed, want: []string{"error " + here}},
 		{name: "a booting instance has its user data", manifest: machine(here, "  status: {phase: Provisioned}\n"), edits: withoutOld, assume: editAssumed},
 		{
 			name:     "a machine that never booted is being deleted",
@@ -86,24 +88,66 @@ spec:
 
 func TestUserDataMissingInPlaceOnKubeVirt(t *testing.T) {
 	joined := machineItem("workers-1", "user-data-workers-7419af7f", "  status: {nodeRef: {name: workers-1}}\n")
-	p := hazardCase{
+	c := hazardCase{
 		manifest: samplePool + machineList + joined + "---\n" + sampleSecrets,
 		edits:    []string{"{type: Azure}", "{type: KubeVirt}", "  clusterName: demo\n", "  clusterName: demo\n  management: {upgradeType: InPlace}\n"},
-	}.pool(t)
+	}
 
-	i := slices.IndexFunc(p.Findings, func(f model.Finding) bool { return f.Rule == userDataMissing.ID })
-	require.NotEqual(t, -1, i)
-	assert.Equal(t, model.Error, p.Findings[i].Severity)
-	assert.Contains(t, p.Findings[i].Fix.Description, "an in-place upgrade replaces none")
+	f := c.finding(t, userDataMissing.ID)
+	assert.Equal(t, model.Error, f.Severity)
+	assert.Contains(t, f.Fix.Description, "delete these Machines one at a time")
+
+	c.edits = append(c.edits, "    name: workers-1\n", "    name: workers-1\n    labels: {rke.cattle.io/etcd-role: 'true'}\n")
+	assert.NotContains(t, c.finding(t, userDataMissing.ID).Fix.Description, "delete these")
 }
 
-func TestUserDataMissingNamesTheMachineWithoutInstance(t *testing.T) {
+func TestAdviceForAStrandedMachine(t *testing.T) {
+	const command = "kubectl delete machine.cluster.x-k8s.io workers-2 -n clusters-demo"
 	joined := machineItem("workers-1", "user-data-workers-7419af7f", "  status: {nodeRef: {name: workers-1}}\n")
-	stranded := machineItem("workers-2", "user-data-workers-7419af7f", "  status: {phase: Provisioning}\n")
-	p := hazardCase{manifest: samplePool + sampleWorkload + machineList + joined + stranded + "---\n" + sampleSecrets}.pool(t)
+	const stranded = `- metadata:
+    name: workers-2
+    namespace: clusters-demo
+    labels: {}
+    annotations: {hypershift.openshift.io/nodePool: clusters/workers}
+  spec: {clusterName: demo-x1, bootstrap: {dataSecretName: user-data-workers-7419af7f}}
+  status: {phase: Provisioning}
+`
+	const cluster = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: demo-x1, namespace: clusters-demo}
+spec: {paused: false}
+status: {conditions: [{type: RemoteConnectionProbe, status: "True"}]}
+---
+`
+	annotated := func(key string) []string {
+		return append(slices.Clone(onDelete), "labels: {}\n    annotations: {", "annotations: {"+key+": '', ")
+	}
+	withOnDelete := func(edits ...string) []string { return slices.Concat(onDelete, edits) }
 
-	i := slices.IndexFunc(p.Findings, func(f model.Finding) bool { return f.Rule == userDataMissing.ID })
-	require.NotEqual(t, -1, i)
-	assert.Contains(t, p.Findings[i].Message, "Machine workers-2 ")
-	assert.Contains(t, p.Findings[i].Fix.Description, "kubectl delete machine.cluster.x-k8s.io workers-2 -n clusters-demo")
+	for _, row := range []struct {
+		name  string
+		edits []string
+		want  string
+	}{
+		{"OnDelete", onDelete, command},
+		{"a rolling update on KubeVirt", []string{"{type: Azure}", "{type: KubeVirt}"}, "the rollout removes this Machine"},
+		{"a paused rolling update", pausedNow, "remove spec.pausedUntil"},
+		{"a paused pool", withOnDelete(pausedNow...), "remove spec.pausedUntil"},
+		{"a paused Cluster", withOnDelete("paused: false", "paused: true"), "its cluster is paused"},
+		{"an unreachable cluster", withOnDelete(`Probe, status: "True"`, `Probe, status: "False"`), "unreachable"},
+		{"a paused Machine", annotated("cluster.x-k8s.io/paused"), "Machine workers-2 is paused"},
+		{"an exempt Machine", annotated("cluster.x-k8s.io/skip-remediation"), "skip-remediation"},
+		{"a member of a control plane", withOnDelete("labels: {}", "labels: {cluster.x-k8s.io/control-plane: ''}"), "label of a control plane"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			manifest := samplePool + sampleWorkload + cluster + machineList + joined + stranded + "---\n" + sampleSecrets
+			f := hazardCase{manifest: manifest, edits: row.edits}.finding(t, userDataMissing.ID)
+
+			assert.Contains(t, f.Message, "Machine workers-2 ")
+			assert.Contains(t, f.Fix.Description, row.want)
+			if row.want != command {
+				assert.NotContains(t, f.Fix.Description, "delete")
+			}
+		})
+	}
 }

@@ -1,0 +1,33 @@
+package nodepool
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+
+// costOfResuming continues the advice to end a pause or to repair a blocked pool. It is empty if nothing
+// waits to roll. A pause often holds back an upgrade, which its end then starts.
+func (p *Pool) costOfResuming() string {
+	if p.Outdated == No || !p.managesMachines() {
+		return ""
+	}
+
+	cost := "; any change that is waiting then " + p.rolloutEffect() + ", so revert that change first if it must not roll out"
+	if p.Rollout.Active != No {
+		cost += "; a rollout that has already begun continues"
+	}
+	return cost
+}
+
+// rolloutEffect says what a new payload does to the pool, such as "replaces 3 machines".
+func (p *Pool) rolloutEffect() string {
+	machines := "every machine"
+	if desired := p.Rollout.Desired; desired != nil && *desired > 0 {
+		machines = plural.Count(*desired, "machine")
+	}
+
+	switch {
+	case p.UpgradeType == "InPlace":
+		return "drains and reboots " + machines
+	case p.Workload != nil && p.Workload.OnDelete:
+		return "reaches each new machine"
+	}
+	return "replaces " + machines
+}
