@@ -7,6 +7,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
 var versionUnplannable = Rule{Meta: model.Meta{
@@ -18,7 +20,8 @@ var versionUnplannable = Rule{Meta: model.Meta{
 		"The controller then upgrades the control plane completely before it fails, which leaves the workers outside the supported version skew. " +
 		"The annotation " + skipVersionAnnotation + " turns off only the webhook's checks. The controller still starts no upgrade while it cannot read the control plane's version, or while kubelets report another version suffix than their pool has.",
 	Fix: "Set spec.topology.version to a version that is newer than the current one. " +
-		"To change between builds of the same release, use a ClusterClass without kubernetesVersions.",
+		"To change between builds of the same release, use a ClusterClass without kubernetesVersions. " +
+		"To cancel a failed upgrade whose version no API server has run, follow the guide \"Recover from a failed rollout\", in which you accept this error and set the control plane's version by hand.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.31.4-rc.1", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 	Passes: updateExample(cluster("v1.31.5", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
@@ -46,7 +49,17 @@ func checkUnplannable(c *Change, out *model.Sink) {
 	if _, assumed := c.currentControlPlaneVersion(); assumed || poolVersionsAssumed {
 		f = markAssumed(f)
 	}
-	out.Report(withAdvice(f, "use a version that is newer than %s; if the ClusterClass lists kubernetesVersions, include a version for every minor version on the way", c.From()))
+	out.Report(withAdvice(f, "%s", c.unplannableAdvice()))
+}
+
+// unplannableAdvice takes an older version for the attempt to cancel an upgrade, which a newer version does not do.
+func (c *Change) unplannableAdvice() string {
+	if version.Older(c.To(), c.From(), version.IgnoreBuild) {
+		return "keep the version at " + c.From().String() + " if an API server has run it, because Kubernetes does not support downgrades; " +
+			"to cancel a failed upgrade, first make sure that etcd has no member on the failed Machine, then accept this error, and set the control plane's version by hand, " +
+			"which replaces all its machines (" + project.FileURL("docs/guides/recover.md") + "#a-cluster-with-a-class)"
+	}
+	return "use a version that is newer than " + c.From().String() + "; if the ClusterClass lists kubernetesVersions, include a version for every minor version on the way"
 }
 
 // admissionPrefix begins the message by saying whether the webhook accepts the change.

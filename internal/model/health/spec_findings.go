@@ -2,9 +2,11 @@ package health
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -26,7 +28,17 @@ func AddSpecFindings(r *Report, findings []model.Finding, missing []model.Refere
 		message := "check finds " + f.Rule + ": " + chain.Sanitize(f.Message)
 		a.Also = slices.Insert(a.Also, 0, Link{Object: r.Pool, Reason: "FoundByCheck", Message: message})
 		if f.Fix != nil {
-			a.Advice = lists.Distinct(slices.Insert(a.Advice, 0, chain.Sanitize(f.Fix.Description)))
+			a.Advice = lists.Distinct(slices.Insert(a.Advice, 0, chain.Sanitize(standaloneFix(f))))
 		}
 	}
+}
+
+// standaloneFix returns a finding's fix for a reader who has not seen its message, to which a fix such as
+// "remove it" refers. It puts the setting first: "for kube-apiserver --cloud-provider, remove it".
+func standaloneFix(f model.Finding) string {
+	subjectIsStage := f.Rule == provider.ControllerTooOld // such as "init", which names no setting
+	if f.Subject == "" || subjectIsStage || strings.Contains(f.Fix.Description, f.Subject) {
+		return f.Fix.Description
+	}
+	return "for " + f.Subject + ", " + f.Fix.Description
 }

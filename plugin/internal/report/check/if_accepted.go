@@ -94,7 +94,7 @@ func (c consequences) clause(describePools func([]rollout.Rollout) string) strin
 func (c consequences) sentence() string { return display.Sentence(c.clause(MachinesAndPoolsText)) }
 
 // Sections lists the affected pools by outcome and cause. A refused pool that SectionsIfAccepted
-// lists is not listed here too, unless there is a cause to give for its refusal.
+// lists, or whose Cluster only stalls, is not listed here, unless there is a cause to give for its refusal.
 func (v *Verdict) Sections(limit int) []Section {
 	nameOf := func(r rollout.Rollout) string { return r.Kind + " " + fullName(r) }
 	listedIfAccepted := map[string]bool{}
@@ -106,7 +106,8 @@ func (v *Verdict) Sections(limit int) []Section {
 
 	impact := maps.Clone(v.Impact)
 	impact[rollout.Refused] = lists.Filter(impact[rollout.Refused], func(r rollout.Rollout) bool {
-		return r.Why != "" || len(r.Because) > 0 || !listedIfAccepted[nameOf(r)]
+		_, onlyStalls := v.refused.stalled[OwnerName(r)]
+		return r.Why != "" || len(r.Because) > 0 || !listedIfAccepted[nameOf(r)] && !onlyStalls
 	})
 	sections := largestSections(impact.sections(v.nodePoolEffects), limit)
 	if len(v.gatedScaleDowns) > 0 {

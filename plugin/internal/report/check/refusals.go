@@ -11,9 +11,12 @@ import (
 // admissionRefusals are the objects whose change the API server or an admission webhook would reject.
 type admissionRefusals struct {
 	clusters int
+	// stalled has the Clusters that are not refused, although their pools count as refused: the webhook accepts
+	// their new version, and the topology controller cannot carry it out. The key is their OwnerName.
+	stalled map[string]model.ObjectRef
 	// otherObjects are neither those Clusters nor their refused pools.
 	otherObjects []model.ObjectRef
-	// all has each refused object, Cluster and pool.
+	// all has each refused object, Cluster and pool, and each stalled Cluster.
 	all map[model.ObjectRef]bool
 }
 
@@ -22,20 +25,28 @@ type admissionRefusals struct {
 func (d *Check) admissionRefusals(refusedPools []rollout.Rollout) admissionRefusals {
 	clusterNames := map[string]bool{}
 	counted := map[model.ObjectRef]bool{}
+	stalled := map[string]model.ObjectRef{}
+	for _, c := range d.Clusters {
+		anyOfItsPools := rollout.Rollout{Namespace: c.New.Namespace, Cluster: c.New.Name, Folder: c.Folder}
+		cluster := model.ObjectRef{Kind: "Cluster", Namespace: c.New.Namespace, Name: c.New.Name}
+		switch {
+		case c.isRefusedByAdmission():
+			clusterNames[OwnerName(anyOfItsPools)] = true
+			counted[cluster] = true
+		case c.Refused:
+			stalled[OwnerName(anyOfItsPools)] = cluster
+		}
+	}
 	for _, r := range refusedPools {
+		if _, isStalled := stalled[OwnerName(r)]; isStalled {
+			continue
+		}
 		clusterNames[OwnerName(r)] = true
 		counted[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
 		counted[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
 	}
-	for _, c := range d.Clusters {
-		if c.isRefusedByAdmission() {
-			anyOfItsPools := rollout.Rollout{Namespace: c.New.Namespace, Cluster: c.New.Name, Folder: c.Folder}
-			clusterNames[OwnerName(anyOfItsPools)] = true
-			counted[model.ObjectRef{Kind: "Cluster", Namespace: c.New.Namespace, Name: c.New.Name}] = true
-		}
-	}
 
-	refused := admissionRefusals{clusters: len(clusterNames), all: counted}
+	refused := admissionRefusals{clusters: len(clusterNames), stalled: stalled, all: counted}
 	for _, f := range d.Findings() {
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue
@@ -45,11 +56,21 @@ func (d *Check) admissionRefusals(refusedPools []rollout.Rollout) admissionRefus
 			refused.otherObjects = append(refused.otherObjects, object)
 		}
 	}
+	for _, cluster := range stalled {
+		counted[cluster] = true
+	}
 	return refused
 }
 
-// String returns the clause for the verdict, or "" if nothing is refused.
+// String returns the clauses for the verdict, or "" if nothing is refused or stalls.
 func (r admissionRefusals) String() string {
+	if len(r.stalled) == 0 {
+		return r.refusedText()
+	}
+	return display.JoinNonEmpty("; ", r.refusedText(), "Cluster API cannot carry out the version change of "+display.Count(len(r.stalled), "Cluster"))
+}
+
+func (r admissionRefusals) refusedText() string {
 	clusters := ""
 	if r.clusters > 0 {
 		clusters = display.Count(r.clusters, "Cluster")

@@ -63,7 +63,7 @@ func (v *Verdict) mentionsUnreadFiles() bool {
 // caveats returns the remarks that end the verdict, whether or not anything rolls.
 func (v *Verdict) caveats() []string {
 	parts := slices.Concat(v.absentAPIs, unknownPoolTexts(v.unknown.emptyPools, " without machines"))
-	alreadySaysRefused := v.refused.String() != ""
+	alreadySaysRefused := v.refused.refusedText() != ""
 	if len(v.risks.unknownFields) > 0 && !alreadySaysRefused {
 		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.JoinAtMost(lists.Distinct(v.risks.unknownFields), 2)))
 	}
