@@ -42,14 +42,23 @@ func (p *Pool) strandedMachineRemedy(m *model.Object) string {
 		return situation + ", and the rollout removes this Machine; if it does not, check why the new machines do not become available"
 	}
 
-	if reason := p.whyMachineMustStay(m); reason != "" {
-		return situation + ", which only a new Machine gets, but keep this one while " + reason
+	if advice := p.adviceAgainstDeleting(m); advice != "" {
+		return situation + ", which only a new Machine gets; " + advice
 	}
 	return situation + ", so delete this Machine if it still has no Node; in the management cluster: " +
 		shell.Command("kubectl delete machine.cluster.x-k8s.io %s -n %s", m.Name, m.Namespace) + model.ContextFlag(p.Object)
 }
 
-// whyMachineMustStay returns why no advice may delete a Machine of the pool, or "".
+// adviceAgainstDeleting says why one of the Machines must stay, or returns "" if advice may delete them all.
+func (p *Pool) adviceAgainstDeleting(machines ...*model.Object) string {
+	for _, m := range machines {
+		if reason := p.whyMachineMustStay(m); reason != "" {
+			return "delete no Machine while " + reason
+		}
+	}
+	return ""
+}
+
 func (p *Pool) whyMachineMustStay(m *model.Object) string {
 	cluster, _ := p.Snapshot.Get(model.ClusterKind, m.Namespace, m.Find("spec", "clusterName").Text())
 	_, isExempt := m.Annotation(wellknown.SkipRemediationAnnotation)

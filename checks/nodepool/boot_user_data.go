@@ -193,10 +193,9 @@ func (secret bootstrapSecret) withKubeVirtAdvice(p *Pool, f model.Finding) model
 }
 
 func (secret bootstrapSecret) inPlaceReplacementAdvice(p *Pool) string {
-	for _, u := range secret.users {
-		if reason := p.whyMachineMustStay(u.object); reason != "" {
-			return "an in-place upgrade replaces none of these Machines, but keep them while " + reason
-		}
+	machines := lists.FilterMap(secret.users, func(u secretUser) (*model.Object, bool) { return u.object, u.object.GroupKind() == machineKind })
+	if advice := p.adviceAgainstDeleting(machines...); advice != "" {
+		return "an in-place upgrade replaces none of these Machines; " + advice
 	}
 	return "delete these Machines one at a time, after saving their local data, because an in-place upgrade replaces none"
 }

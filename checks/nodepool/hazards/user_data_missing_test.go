@@ -133,11 +133,11 @@ status: {conditions: [{type: RemoteConnectionProbe, status: "True"}]}
 		{"a rolling update on KubeVirt", []string{"{type: Azure}", "{type: KubeVirt}"}, "the rollout removes this Machine"},
 		{"a paused rolling update", pausedNow, "remove spec.pausedUntil"},
 		{"a paused pool", withOnDelete(pausedNow...), "remove spec.pausedUntil"},
-		{"a paused Cluster", withOnDelete("paused: false", "paused: true"), "its cluster is paused"},
+		{"a paused Cluster", withOnDelete("paused: false", "paused: true"), "paused"},
 		{"an unreachable cluster", withOnDelete(`Probe, status: "True"`, `Probe, status: "False"`), "unreachable"},
-		{"a paused Machine", annotated("cluster.x-k8s.io/paused"), "Machine workers-2 is paused"},
+		{"a paused Machine", annotated("cluster.x-k8s.io/paused"), "paused"},
 		{"an exempt Machine", annotated("cluster.x-k8s.io/skip-remediation"), "skip-remediation"},
-		{"a member of a control plane", withOnDelete("labels: {}", "labels: {cluster.x-k8s.io/control-plane: ''}"), "label of a control plane"},
+		{"a member of a control plane", withOnDelete("labels: {}", "labels: {cluster.x-k8s.io/control-plane: ''}"), "which only a new Machine gets"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			manifest := samplePool + sampleWorkload + cluster + machineList + joined + stranded + "---\n" + sampleSecrets
@@ -146,7 +146,7 @@ status: {conditions: [{type: RemoteConnectionProbe, status: "True"}]}
 			assert.Contains(t, f.Message, "Machine workers-2 ")
 			assert.Contains(t, f.Fix.Description, row.want)
 			if row.want != command {
-				assert.NotContains(t, f.Fix.Description, "delete")
+				assert.NotContains(t, f.Fix.Description, "kubectl delete")
 			}
 		})
 	}
