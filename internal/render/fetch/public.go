@@ -9,9 +9,9 @@ import (
 // does. Such a host is contacted like one that a redirect names: over HTTPS, at a public address, and
 // without a login.
 type PublicHosts struct {
-	// HasUncommittedValues is true if a variable has a value that the author of a change cannot read in git.
-	// No host is admitted then, because a chart can disguise that value in a URL, as with b64enc.
-	HasUncommittedValues bool
+	// UncommittedInput names a source of values that the author of a change cannot read in git, such as --set.
+	// Unless it is empty, no host is admitted, because a chart can disguise such a value in a URL, as with b64enc.
+	UncommittedInput string
 	// HasSecret reports whether a URL, a chart's name or a version has a value of a Secret, or one that the
 	// user gave for a variable.
 	HasSecret func(text string) bool
@@ -35,8 +35,8 @@ func (c *Client) checkHost(host string, a address) error {
 		return nil
 	case public == nil, c.options.Strict, isGit:
 		return &hostError{host, notAllowed}
-	case public.HasUncommittedValues:
-		return &hostError{host, notAllowed + ", and --fetch-public has no effect together with --set or an uncommitted file of variables"}
+	case public.UncommittedInput != "":
+		return &hostError{host, notAllowed + ", and --fetch-public has no effect together with " + public.UncommittedInput}
 	case u == nil, u.User != nil, slices.ContainsFunc([]string{a.url, a.name, a.version}, public.HasSecret):
 		return &hostError{host, notAllowed + ", and --fetch-public sends no login and no value of a Secret, set or setFrom"}
 	}

@@ -79,14 +79,15 @@ func TestPublicHostsAreRefused(t *testing.T) {
 	const sendsNoSecret = "sends no login and no value of a Secret"
 	for _, tc := range []struct {
 		name, url, version, resolvesTo string
-		strict, hasUncommittedValues   bool
+		uncommittedInput               string
+		strict                         bool
 		want                           string
 	}{
 		{name: "plain HTTP", url: "http://pages.example.com", want: "does not use HTTPS"},
 		{name: "a private address", url: pages, resolvesTo: privateAddress, want: "not public"},
 		{name: "a registry on loopback", url: "oci://127.0.0.1:5000/charts", want: "not public"},
 		{name: "strict wins", url: pages, strict: true, want: "is not allowed; if"},
-		{name: "uncommitted values", url: pages, hasUncommittedValues: true, want: "no effect together with --set"},
+		{name: "uncommitted values", url: pages, uncommittedInput: "--set", want: "no effect together with --set"},
 		{name: "a login in the URL", url: "https://a:b@pages.example.com", want: sendsNoSecret},
 		{name: "a token as the user", url: "https://a@pages.example.com", want: sendsNoSecret},
 		{name: "an alias for a URL with a login", url: "@stored", want: sendsNoSecret},
@@ -106,7 +107,7 @@ func TestPublicHostsAreRefused(t *testing.T) {
 					return []string{privateAddress}
 				}
 				c := n.publicClient(t)
-				c.options.Strict, c.options.Public.HasUncommittedValues = tc.strict, tc.hasUncommittedValues
+				c.options.Strict, c.options.Public.UncommittedInput = tc.strict, tc.uncommittedInput
 
 				err := chartError(t, c, tc.url, tc.version)
 

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -75,7 +77,7 @@ spec:
 `
 
 // checkWithNewHosts adds files to a repository without any source, and runs the gate with --fetch-public.
-// The base has the file committed.env.
+// The base has the files committed.env and committed.yaml.
 func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got program.Result, seen string) {
 	t.Helper()
 	internet := sourcetest.NewInternet(t, sourcetest.Handler(t, map[string]map[string]string{
@@ -84,6 +86,7 @@ func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got
 	}))
 	fixture.InShop(t)
 	require.NoError(t, os.WriteFile("committed.env", []byte("COMMITTED="+hiddenWord), 0o600))
+	require.NoError(t, os.WriteFile("committed.yaml", []byte("set: {ZONE: a}"), 0o600))
 	fixture.CommitOnMain(t, ".")
 	t.Setenv("ROLLOUT_PIN_CACHE", t.TempDir())
 	t.Setenv("WORD", hiddenWord)
@@ -101,11 +104,10 @@ func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got
 func TestFetchPublicAdmitsANewAddOn(t *testing.T) {
 	chart := probeRelease("https://new.example.com", "probe", "1.0.0")
 	for name, files := range map[string]map[string]string{
-		"a chart":                {"probe.yaml": chart},
-		"a chart of a registry":  {"probe.yaml": probeRelease("oci://new.example.com", "probe", "1.0.0")},
-		"a file":                 {"addons/kustomization.yaml": "resources: [https://new.example.com/raw/manifests.git/a.yaml]"},
-		"beside a Secret":        {"flux.yaml": addOnKustomization, "addons/probe.yaml": chart + "  values: {key: '${WORD}'}\n"},
-		"beside the setting set": {"probe.yaml": chart, ".rollout-pin.yaml": "set: {ZONE: a}"},
+		"a chart":               {"probe.yaml": chart},
+		"a chart of a registry": {"probe.yaml": probeRelease("oci://new.example.com", "probe", "1.0.0")},
+		"a file":                {"addons/kustomization.yaml": "resources: [https://new.example.com/raw/manifests.git/a.yaml]"},
+		"beside a Secret":       {"flux.yaml": addOnKustomization, "addons/probe.yaml": chart + "  values: {key: '${WORD}'}\n"},
 		"beside a committed file of variables": {
 			"probe.yaml": chart + "  values: {key: '${COMMITTED}'}\n", ".rollout-pin.yaml": "setFrom: [committed.env]",
 		},
@@ -137,7 +139,7 @@ spec: {sourceRef: {kind: OCIRepository, name: probes}}
 }
 
 func TestFetchPublicSendsNoSecretValue(t *testing.T) {
-	const givenValues, ofSecret = "no effect together with --set", "sends no login and no value of a Secret"
+	const givenValues, ofSecret = "no effect together with the uncommitted content of", "sends no login and no value of a Secret"
 	inPath := probeRelease("https://new.example.com/${WORD}", "probe", "1.0.0")
 	committedInPath := probeRelease("https://new.example.com/${COMMITTED}", "probe", "1.0.0")
 	byFlux := func(url, chart, version string) map[string]string {
@@ -155,7 +157,7 @@ func TestFetchPublicSendsNoSecretValue(t *testing.T) {
 		files       map[string]string
 		want        string
 	}{
-		{name: "--set", flags: "--set WORD=" + hiddenWord, files: map[string]string{"probe.yaml": inPath}, want: givenValues},
+		{name: "--set", flags: "--set WORD=" + hiddenWord, files: map[string]string{"probe.yaml": inPath}, want: "no effect together with --set"},
 		{name: "--set-from", flags: "--set-from words.env", files: map[string]string{"probe.yaml": inPath, "words.env": "WORD=" + hiddenWord}, want: givenValues},
 		{
 			name: "setFrom", want: givenValues,
@@ -165,6 +167,7 @@ func TestFetchPublicSendsNoSecretValue(t *testing.T) {
 			name: "a committed file that the job has overwritten", flags: "--set-from committed.env", want: givenValues,
 			files: map[string]string{"probe.yaml": probeRelease("https://new.example.com", "probe", "1.0.0"), "committed.env": "WORD=" + hiddenWord},
 		},
+		{name: "set", files: map[string]string{"probe.yaml": inPath, ".rollout-pin.yaml": "set: {WORD: " + hiddenWord + "}"}, want: givenValues},
 		{name: "a committed value", flags: "--set-from committed.env", files: map[string]string{"probe.yaml": committedInPath}, want: ofSecret},
 		{name: "a committed value through Flux", flags: "--set-from committed.env", files: byFlux("oci://new.example.com", "probe", "${COMMITTED}"), want: ofSecret},
 		{
@@ -196,6 +199,81 @@ func TestFetchPublicSendsNoSecretValue(t *testing.T) {
 			assert.Contains(t, got.Stdout+got.Stderr, tc.want)
 		})
 	}
+}
+
+// appsChart returns a chart that names a new host, with a template's expression in the path.
+func appsChart(expression string) map[string]string {
+	return map[string]string{
+		"apps/Chart.yaml":       "{apiVersion: v2, name: apps, version: 1.0.0}",
+		"apps/templates/a.yaml": probeApplication("https://new.example.com/{{ " + expression + " }}"),
+	}
+}
+
+func TestFetchPublicSendsNoUncommittedValue(t *testing.T) {
+	const (
+		values    = "word: " + hiddenWord
+		configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: words, namespace: fleet}, data: {" + values + "}}"
+		lookup    = "(lookup `v1` `ConfigMap` `fleet` `words`).data.word"
+	)
+	otherClone := t.TempDir()
+	fixture.Unpack(t, otherClone, "-- site.yaml --\n"+values)
+	fixture.CommitOnMain(t, otherClone)
+
+	for _, tc := range []struct {
+		name, flags, expression string
+		files                   map[string]string
+	}{
+		{name: "--values", flags: "--values site.txt", expression: ".Values.word", files: map[string]string{"site.txt": values}},
+		{name: "a file that the job has overwritten", flags: "--values committed.yaml", expression: ".Values.word", files: map[string]string{"committed.yaml": values}},
+		{name: "a file of another repository", flags: "--values " + filepath.Join(otherClone, "site.yaml"), expression: ".Values.word"},
+		{name: "--lookup", flags: "--lookup site.txt", expression: lookup, files: map[string]string{"site.txt": configMap}},
+		{
+			name: "releases", expression: ".Values.word",
+			files: map[string]string{"site.txt": values, ".rollout-pin.yaml": "releases: [{name: apps, namespace: fleet, chart: apps, values: [site.txt]}]"},
+		},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			files := appsChart(tc.expression)
+			maps.Copy(files, tc.files)
+
+			got, seen := checkWithNewHosts(t, files, tc.flags)
+
+			assert.Empty(t, seen)
+			assert.Equal(t, program.ExitFindings, got.Code, got.Stderr)
+			assert.Contains(t, got.Stdout, "no effect together with the uncommitted content of")
+		})
+	}
+}
+
+func TestFetchPublicAdmitsAHostBesideCommittedValues(t *testing.T) {
+	for _, flags := range []string{"--values committed.yaml", "--config committed.yaml"} {
+		t.Run(flags, func(t *testing.T) {
+			got, seen := checkWithNewHosts(t, appsChart("``"), flags)
+
+			assert.Equal(t, program.ExitOK, got.Code, got.Stdout+got.Stderr)
+			assert.Contains(t, seen, "new.example.com/")
+		})
+	}
+}
+
+func TestFetchPublicSendsNothingOfACluster(t *testing.T) {
+	internet := sourcetest.NewInternet(t, sourcetest.Handler(t, nil))
+	cluster := fakekube.New(t)
+	cluster.Add(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: words, namespace: fleet}, data: {word: "+hiddenWord+"}}")
+	kubeconfig := cluster.Kubeconfig(t, "fleet", "east")
+	fixture.InShop(t)
+	for name, text := range appsChart("(lookup `v1` `ConfigMap` `fleet` `words`).data.word") {
+		fixture.Unpack(t, ".", "-- "+name+" --\n"+text)
+	}
+	fixture.CommitOnMain(t, ".")
+	t.Setenv("ROLLOUT_PIN_CACHE", t.TempDir())
+
+	var output strings.Builder
+	args := strings.Fields(program.Name + " check -f . --base live --require-approval --fetch --fetch-public -o json --kubeconfig " + kubeconfig)
+	plugin.Main(internet.Context(t.Context()), args, strings.NewReader(""), &output, &output)
+
+	assert.Empty(t, internet.Seen())
+	assert.Contains(t, output.String(), "no effect together with a live cluster")
 }
 
 func TestFetchPublicSendsNothingOfTheEnvironment(t *testing.T) {

@@ -44,19 +44,6 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	if err != nil {
 		return renderer{}, err
 	}
-	fetching := fetch.Options{
-		Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: sourcesAsWritten,
-		Outages: r.outages, UseCacheInOutage: r.usesCacheInOutage,
-	}
-	log := &downloadLog{request: r.Request}
-	fetching.OnSlowDownload = log.printWaiting
-	fetching.Public = r.publicHosts(ctx, log)
-	options.Conceal = log.synchronized(options.Conceal)
-	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
-		fetching.Progress = r.Log
-	}
-	client := fetch.New(fetching)
-
 	chartCluster, err := offlineChartCluster(r.Input.Capabilities)
 	if err != nil {
 		return renderer{}, err
@@ -64,6 +51,19 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	if cluster != nil {
 		chartCluster = cluster.WithLiveChartQueries(ctx, chartCluster)
 	}
+
+	fetching := fetch.Options{
+		Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: sourcesAsWritten,
+		Outages: r.outages, UseCacheInOutage: r.usesCacheInOutage,
+	}
+	log := &downloadLog{request: r.Request}
+	fetching.OnSlowDownload = log.printWaiting
+	fetching.Public = r.publicHosts(ctx, chartCluster, log)
+	options.Conceal = log.synchronized(options.Conceal)
+	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
+		fetching.Progress = r.Log
+	}
+	client := fetch.New(fetching)
 
 	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolvedSources, Cluster: chartCluster}
 	if fetching.Public != nil {

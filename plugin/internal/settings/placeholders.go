@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -34,18 +33,6 @@ func (p *Placeholders) Values(current *config.Loaded) (*source.Variables, error)
 		p.workTreeFiles[name] = data
 		return out.Read(name, data)
 	})
-}
-
-// HasUncommittedValues reports whether Values took a value from --set, or from a file that git does not
-// store as it was read, such as one that a CI job has written or decrypted.
-func (p *Placeholders) HasUncommittedValues(ctx context.Context) bool {
-	for name, data := range p.workTreeFiles {
-		committed, err := source.ReadFile(ctx, "HEAD", name)
-		if err != nil || !bytes.Equal(data, committed) {
-			return true
-		}
-	}
-	return len(p.Set) > 0
 }
 
 // ValuesAt returns the variables at a git revision. A change may edit only the value of ${NAME}, which
