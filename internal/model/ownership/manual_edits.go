@@ -16,6 +16,7 @@ import (
 //	Wednesday  The chart drops the command. Helm removes it, and the control plane rolls.
 //
 // The object looks the same on all three days, so under Helm 3 such a field counts as removed if the chart lacks it.
+// The size of a pool and the fields of holds.go are exempt.
 
 // manualRecord is a part of the entry of managedFields that a person's edits have left.
 type manualRecord struct {

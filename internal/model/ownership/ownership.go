@@ -40,6 +40,8 @@ type Fields struct {
 	// manual_edits.go describes: if Helm 3 is the applier, and inside a list that the apply replaces.
 	manual                         []manualRecord
 	appliedByHelm3, inReplacedList bool
+	// holds are the fields at and below this path that stay if a person has set them.
+	holds fieldTree
 }
 
 // Certain reports whether Owned is exact. If it is not, fields count as owned that the applier may never have set.
@@ -68,7 +70,7 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 	}
 	records, showsApplier := applierRecords(stored, applied)
 
-	f := Fields{showsApplier: showsApplier}
+	f := Fields{showsApplier: showsApplier, holds: holdFields}
 	for _, r := range records {
 		f.ownershipRecords = append(f.ownershipRecords, r.fields)
 		f.mayBeRenamed = f.mayBeRenamed || r.hasRenamedFields(stored)
@@ -138,9 +140,10 @@ func patchesAsHelm(manager model.Value) bool {
 	return hasNamePrefix(manager, helmAppliers) && manager.Find("operation").Text() != "Apply"
 }
 
-// deploysServerSide reports whether a known tool applies server-side. Any other such manager may be a controller.
+// deploysServerSide reports whether a known tool applies server-side. Any other such manager may be a controller,
+// or a person who has applied one field with kubectl.
 func deploysServerSide(manager model.Value) bool {
-	return manager.Find("operation").Text() == "Apply" && (rankOf(manager) == rankGitOpsTool || isKubectl(managerName(manager)))
+	return manager.Find("operation").Text() == "Apply" && rankOf(manager) == rankGitOpsTool
 }
 
 func writesSpec(manager model.Value) bool { return manager.Find("fieldsV1", "f:spec").Present() }
@@ -191,7 +194,8 @@ func (f Fields) Get(keys ...string) Fields {
 
 func (f Fields) child(key string) Fields {
 	child := f
-	child.manual = f.manualRecordsOfField(key)
+	child.holds = f.holds[key]
+	child.manual = slices.DeleteFunc(f.manualRecordsOfField(key), func(r manualRecord) bool { return child.holds.covers(r.fields) })
 	child.mayBeRenamed = f.mayBeRenamed && (!f.isRecorded() || !slices.Contains(neverRenamed, key))
 	child.otherManagers = lists.FilterMap(f.otherManagers, func(set model.Value) (model.Value, bool) {
 		below := set.Find("f:" + key)

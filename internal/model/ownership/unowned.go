@@ -57,10 +57,13 @@ func (f Fields) omissions(stored, desired model.Value) []omission {
 		case desiredField.IsMap() || desiredField.IsList():
 			out = append(out, f.Get(key).omissions(v, desiredField)...)
 		case !desiredField.Present():
-			out = append(out, omission{v, f.Get(key)})
+			out = append(out, f.omissionsOfField(key, v)...)
 		}
 	}
 
+	if f.holds[anyItem] != nil && len(f.manual) > 0 && f.mayEdit(stored, desired) {
+		f.holds = nil
+	}
 	storedItems, desiredItems := stored.Items(), desired.Items()
 	switch {
 	case len(storedItems) == len(desiredItems): // Only then is it reliable to compare items by index.
@@ -105,6 +108,9 @@ func (f Fields) item(i int, stored, desired model.Value) Fields {
 		}
 	}
 	ofItem.inReplacedList = f.inReplacedList || !keyed
+	if !ofItem.inReplacedList {
+		ofItem.holds = f.holds[anyItem]
+	}
 	return ofItem
 }
 

@@ -100,10 +100,19 @@ func copyRetainedFields(into any, stored model.Value, retained map[string]bool) 
 	switch into := into.(type) {
 	case map[string]any:
 		for key, field := range stored.Fields() {
-			if !retained[field.Path()] {
+			_, inManifest := into[key]
+			switch {
+			case retained[field.Path()]:
+				if value, err := poolspec.Decode(field); err == nil {
+					into[key] = value
+				}
+			case inManifest:
 				copyRetainedFields(into[key], field, retained)
-			} else if value, err := poolspec.Decode(field); err == nil {
-				into[key] = value
+			default: // An omitted section may have a field that stays, such as a hold.
+				section := map[string]any{}
+				if copyRetainedFields(section, field, retained); len(section) > 0 {
+					into[key] = section
+				}
 			}
 		}
 	case []any:

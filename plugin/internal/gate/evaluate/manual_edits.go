@@ -52,7 +52,7 @@ func manualEditsBehind(f *model.Finding, pools []verdict.Pool, mgmt management.C
 		causes = append(causes, f.Field)
 	}
 	for _, p := range pools {
-		objects = slices.Concat(objects, p.Inputs, []model.Reference{verdict.ClusterOf(p.Rollout)}) // A Cluster may be paused by hand.
+		objects = append(objects, p.Inputs...)
 		causes = append(causes, lists.Map(p.Because, func(c rollout.Cause) string { return c.Path })...)
 	}
 
