@@ -2,8 +2,8 @@
 # file can be the input of a chart or a generator.
 - id: rollout-pin-check
   name: rollout-pin check
-  description: Check which machines the commit replaces or deletes
-  # args are flags of check, after an optional path.
+  description: Fail if the commit replaces or deletes machines without an approval
+  # args are flags of check, after an optional path. With --no-rollout=false, rollouts pass.
   entry: |-
     sh -ec '
     case " $*" in
@@ -48,7 +48,7 @@
     base="--base none"
     if git rev-parse --quiet --verify HEAD >/dev/null; then base="--base-ref HEAD --changed-only"; fi
     cd "$copy/tree"
-    kubectl-rollout_pin check $base "$@"' --
+    kubectl-rollout_pin check $base --no-rollout "$@"' --
   language: golang
   always_run: true
   pass_filenames: false

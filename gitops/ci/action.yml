@@ -1,6 +1,6 @@
 # A composite action. rollouts.yml is a complete workflow; docs/ci.md has the details.
 name: rollout-pin
-description: Check which machines a pull request replaces or deletes
+description: Fail if a pull request replaces or deletes machines without an approval
 inputs:
   path:
     description: The folder or file with the manifests to check.
@@ -8,7 +8,7 @@ inputs:
   base:
     description: The git revision to compare with. The action uses the commit at which the change branched from this revision. The default is the pull request's target branch or, in a merge queue, the parent commit of the queue entry.
   args:
-    description: Additional flags for the check command, separated by white space, such as --require-approval.
+    description: Additional flags for the check command, separated by white space, such as --require-approval. They follow --no-rollout, so --no-rollout=false turns off the default gate.
   changed-only:
     description: Whether to save time by rendering and reporting only the manifests that the change can affect.
     default: "true"
@@ -125,7 +125,7 @@ runs:
       if [[ $FROM_FORK == true && $base != *...* ]] && commit=$(git rev-parse -q --verify "$base"); then base=$commit; fi
       [[ $base == *...* ]] || base+=...HEAD
       report=$RUNNER_TEMP/rollout-pin.md
-      flags=(-f "$MANIFESTS" --base-ref "$base" -o github --report sarif=rollout-pin.sarif --report "markdown=$report")
+      flags=(-f "$MANIFESTS" --base-ref "$base" --no-rollout -o github --report sarif=rollout-pin.sarif --report "markdown=$report")
       if [ "$COMMENTS" = true ]; then flags+=(--report "json=$RUNNER_TEMP/rollout-pin.json"); fi
       # The input version may name a release that lacks this flag.
       if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then flags+=(--changed-only); fi

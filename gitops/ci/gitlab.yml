@@ -73,7 +73,7 @@
     # VERSION may name a release that lacks this flag.
     if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then ARGS="--changed-only $ARGS"; fi
     set -f # globs in ARGS are meant for the plugin
-    kubectl-rollout_pin check -f "$MANIFESTS" --base-ref "$BASE" --ignore .rollout-pin-cache --color always \
+    kubectl-rollout_pin check -f "$MANIFESTS" --base-ref "$BASE" --no-rollout --ignore .rollout-pin-cache --color always \
       --report junit=rollout-pin.xml --report markdown=rollout-pin.md $ARGS
   artifacts:
     when: always

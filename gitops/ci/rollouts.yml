@@ -34,7 +34,7 @@ jobs:
         # If you pin the action by commit, name its release in the input version, or the job builds that commit.
         install-only: ${{ github.event_name == 'push' }}
         path: ${{ env.MANIFESTS }}
-        # To accept the allow-rollout annotation too, drop this and commit the setting noRollout.
+        # To accept the allow-rollout annotation too, drop --require-approval.
         # To let a pull request add a chart from a new public host, add --fetch-public.
         args: --require-approval
         fetch: "true"

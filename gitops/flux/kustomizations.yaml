@@ -9,6 +9,9 @@ spec:
   path: ./clusters
   prune: true
   sourceRef: {kind: GitRepository, name: flux-system}
-  # The only edit. Flux applies a revision after the preflight has passed on that revision.
+  # Without this field, removing the Kustomization deletes its clusters before the preflight can run.
+  # It needs kustomize-controller v1.5.0 or later.
+  deletionPolicy: Orphan
+  # Flux applies a revision after the preflight has passed on that revision.
   dependsOn:
   - name: clusters-preflight

@@ -30,9 +30,12 @@ func TestIntegrationPreCommit(t *testing.T) {
 		require.Contains(t, out, want)
 	}
 
-	j.edit("failureDomain: a", "failureDomain: b")
+	j.must("echo notes >README.md; git add README.md")
 	expect("", "Passed")
-	for _, args := range []string{"--no-rollout", "clusters --no-rollout", "--no-rollout -f clusters"} {
+
+	j.edit("failureDomain: a", "failureDomain: b")
+	expect("--no-rollout=false", "Passed")
+	for _, args := range []string{"", "clusters", "--no-rollout", "clusters --no-rollout", "--no-rollout -f clusters", "--no-rollout=false --require-approval"} {
 		expect(args, "rollout/not-allowed")
 	}
 
@@ -41,6 +44,7 @@ func TestIntegrationPreCommit(t *testing.T) {
 	expect("--require-approval", "rollout/not-allowed")
 	j.must(`git add rollout-approvals; echo 'kind: [' >clusters/scratch.yaml`)
 	expect("--require-approval", "Passed")
+	expect("", "Passed")
 	j.must("git rm -rqf rollout-approvals; git rm -qf --cached clusters/shop.yaml")
 	expect("--no-rollout", "rollout/not-")
 	j.must("rm clusters/scratch.yaml; git reset -q --hard")

@@ -25,13 +25,13 @@ func (j *job) runner() Runner {
 // github runs the example workflow, with a limit.
 func (j *job) github(sha256 string) (string, error) {
 	r := j.runner()
-	r.Inputs = values{"release-url": j.releaseURL, "sha256": sha256, "args": "--no-rollout --max-machines 50"}
+	r.Inputs = values{"release-url": j.releaseURL, "sha256": sha256, "args": "--max-machines 50"}
 	r.Context = j.context
 	return r.GitHub(j.t, filepath.Join(r.PublishedAction, "rollouts.yml"))
 }
 
 func (j *job) gitlab(sha256 string) (string, error) {
-	return j.gitlabWith(values{"RELEASE_URL": j.releaseURL, "SHA256": sha256, "ARGS": "--no-rollout --max-machines 50 --fetch"})
+	return j.gitlabWith(values{"RELEASE_URL": j.releaseURL, "SHA256": sha256, "ARGS": "--max-machines 50 --fetch"})
 }
 
 // gitlabWith runs the template with the variables of the extending job, the project and GitLab.
@@ -67,6 +67,51 @@ func TestIntegrationGate(t *testing.T) {
 			}
 			assert.FileExists(t, filepath.Join(j.dir, p.report))
 			assert.Contains(t, j.must("cat "+p.markdown), "shop-md-0")
+		})
+	}
+}
+
+func TestIntegrationJobsGateByDefault(t *testing.T) {
+	for name, run := range map[string]func(j *job, args string) (string, error){
+		"github": func(j *job, args string) (string, error) {
+			r := j.runner()
+			r.Inputs = values{"release-url": j.releaseURL, "args": " " + args} // An empty input would keep that of the workflow.
+			return r.GitHub(j.t, filepath.Join(r.PublishedAction, "rollouts.yml"))
+		},
+		"gitlab": func(j *job, args string) (string, error) {
+			return j.gitlabWith(values{"RELEASE_URL": j.releaseURL, "ARGS": args})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j := newJob(t, release(t))
+			j.installKubectl()
+			expect := func(args, failsWith string) {
+				t.Helper()
+				out, err := run(j, args)
+				require.Equal(t, failsWith == "", err == nil, "%s\n%s", args, out)
+				assert.Contains(t, out, failsWith)
+			}
+
+			j.must("echo notes >README.md; git add .; git commit -qm unrelated")
+			expect("", "")
+
+			j.edit("failureDomain: a", "failureDomain: b")
+			expect("", "rollout/not-allowed")
+			expect("--max-machines 50", "rollout/not-allowed")
+			expect("--no-rollout=false", "")
+			expect("--no-rollout=false --max-machines 50", "")
+			expect("--no-rollout=false --max-machines 1", "rollout/too-many")
+			expect("--no-rollout=false --require-approval", "rollout/not-allowed")
+
+			j.edit("metadata:", "metadata:\n  annotations: {rollout-pin.dev/allow-rollout: new zone}")
+			expect("", "")
+			expect("--require-approval", "rollout/not-allowed")
+
+			j.must("git checkout -q clusters")
+			j.edit("failureDomain: a", "failureDomain: b")
+			j.must("kubectl rollout-pin approve -f clusters --base-ref HEAD --reason 'new zone'; git add clusters rollout-approvals; git commit -qm move")
+			expect("", "")
+			expect("--require-approval", "")
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
@@ -65,6 +66,7 @@ func TestIntegrationConfigManagementPlugin(t *testing.T) {
 			t.Run(shell+"/"+version, func(t *testing.T) {
 				dir := t.TempDir()
 				require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("../../..", "gitops", "kustomize", "cluster"))))
+				fixture.Unpack(t, dir, "-- .rollout-pin-base --\n"+fixture.Read(t, filepath.Join(dir, "cluster.yaml")))
 				rewrite(t, filepath.Join(dir, "cluster.yaml"), goodVersion, version)
 				cmd := exec.Command(realtest.Program(t, shell), "-c", script)
 				cmd.Dir = dir
@@ -87,11 +89,11 @@ func TestIntegrationConfigManagementPlugin(t *testing.T) {
 	}
 }
 
-// This follows the guide's steps for making the plugin a gate.
+// This starts without any file of the plugin, and does what each failure advises.
 func TestIntegrationConfigManagementPluginAsAGate(t *testing.T) {
 	searchPath := strings.Join([]string{program.InPath(t), filepath.Dir(realtest.Kustomize(t)), os.Getenv("PATH")}, string(os.PathListSeparator))
 	generate, _ := at(manifests(t, "argocd", "cmp", "plugin.yaml")[0], "spec", "generate", "args", 0).(string)
-	approve := regexp.MustCompile(`kustomize build .* approve .*`).FindString(fixture.Read(t, "../../../docs/guides/argocd.md"))
+	guide := fixture.Read(t, "../../../docs/guides/argocd.md")
 	pools := fixture.Read(t, "../../../gitops/kustomize/gate/pools.yaml")
 	nodePool, _, _ := strings.Cut(pools, "---")
 	other := strings.Replace(nodePool, "name: workers", "name: other", 1)
@@ -112,13 +114,23 @@ func TestIntegrationConfigManagementPluginAsAGate(t *testing.T) {
 			}
 			fixture.Unpack(t, dir, "-- kustomization.yaml --\nresources:\n- pools.yaml\n-- pools.yaml --\n"+nodePool+"---\n"+other)
 			fixture.CommitOnMain(t, repository)
-			shell("kustomize build . > .rollout-pin-base", 0)
-			fixture.Unpack(t, dir, "-- pools.yaml --\n"+changed)
+			advised := func(failure, start string) string {
+				line := regexp.MustCompile(`(?m)^  (` + regexp.QuoteMeta(start) + `.*)`).FindStringSubmatch(failure)
+				require.NotNil(t, line, failure)
+				assert.Contains(t, guide, line[1])
+				return strings.Replace(line[1], "kubectl rollout-pin", "kubectl-rollout_pin", 1)
+			}
+			shell(advised(shell(generate, 2), "kustomize build . >"), 0)
 			shell(generate, 0)
 
-			fixture.Unpack(t, dir, "-- .rollout-pin.yaml --\nrequireApproval: true\napprovalsDir: approvals\n")
-			require.Contains(t, shell(generate, 1), "rollout/not-allowed")
-			shell(strings.Replace(approve, "kubectl rollout-pin", "kubectl-rollout_pin", 1), 0)
+			fixture.Unpack(t, dir, "-- pools.yaml --\n"+changed)
+			shell(strings.Replace(generate, "--no-rollout", "--no-rollout=false", 1), 0)
+			failure := shell(generate, 1)
+			require.Contains(t, failure, "rollout/not-allowed")
+
+			fixture.Unpack(t, dir, "-- .rollout-pin.yaml --\n"+advised(failure, "approvalsDir:")+"\n")
+			require.NotContains(t, shell(generate, 1), "approvalsDir")
+			shell(advised(failure, "kustomize build . |"), 0)
 			require.NoError(t, os.RemoveAll(filepath.Join(repository, ".git"))) // The sidecar need not get it.
 			shell(generate, 0)
 		})
