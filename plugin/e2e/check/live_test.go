@@ -99,8 +99,7 @@ func TestCheckFollowsReferences(t *testing.T) {
 	assert.Contains(t, got.Stdout, "refuses to get objects of the kind DockerMachineTemplate")
 }
 
-// TestCheckBeforeTheFirstSync: a cluster without the API has no objects of it, so a
-// hook must not stop the sync that brings both.
+// A cluster without the API has no objects of it. That may be the wrong cluster, so only a check without a gate passes.
 func TestCheckBeforeTheFirstSync(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(fixture.Cluster), 0o600))
@@ -109,7 +108,11 @@ func TestCheckBeforeTheFirstSync(t *testing.T) {
 	got := program.RunLive(t, s.Kubeconfig(t, "", "east"), "check", "-f", file, "-o", "json")
 	require.Zero(t, got.Code, got.Stderr)
 	assert.Contains(t, got.Stdout, `"change": "create"`)
-	assert.Equal(t, 1, strings.Count(got.Stderr, "does not serve clusters.cluster.x-k8s.io yet"), got.Stderr)
+	assert.Contains(t, got.Stdout, "does not serve Cluster API")
+
+	gated := program.RunLive(t, s.Kubeconfig(t, "", "east"), "check", "-f", file, "--require-approval")
+	assert.Equal(t, 2, gated.Code)
+	assert.Regexp(t, "^error: the cluster does not serve Cluster API.*--context.*--base none\n$", gated.Stderr)
 }
 
 func TestCheckWithoutClusterSaysWhatToDo(t *testing.T) {

@@ -113,7 +113,14 @@ func TestClusterWithoutTheAPI(t *testing.T) {
 
 	for project, manifests := range map[string]string{"Cluster API": clusterAPI, "HyperShift": millNodePool} {
 		t.Run(project, func(t *testing.T) {
-			got := runLiveGate(t, admin, manifests, "-o", "json")
+			refused := runLiveGate(t, admin, manifests)
+			assert.Equal(t, 2, refused.code, refused.out+refused.errOut)
+			assert.Regexp(t, "^error: the cluster does not serve "+project+".*--context.*--base none\n$", refused.errOut)
+			firstSync := runLiveGate(t, admin, manifests, "--base", "none")
+			assert.Zero(t, firstSync.code, firstSync.out+firstSync.errOut)
+
+			const withoutGate = "--no-rollout=false"
+			got := runLiveGate(t, admin, manifests, withoutGate, "-o", "json")
 			require.Zero(t, got.code, got.out+got.errOut)
 			report := decodeGateReport(t, got)
 			notes := report.notesWithID("api-not-installed")
@@ -122,17 +129,17 @@ func TestClusterWithoutTheAPI(t *testing.T) {
 
 			assert.Contains(t, reason, project)
 			assert.Contains(t, strings.Join(report.Notes, " "), reason)
-			assert.Contains(t, verdictParagraph(runLiveGate(t, admin, manifests)), reason)
+			assert.Contains(t, verdictParagraph(runLiveGate(t, admin, manifests, withoutGate)), reason)
 			// The format configmap holds the JSON report in compressed form.
 			for _, format := range []string{"wide", "yaml", "sarif", "junit", "github", "markdown", "policyreport", "openreports", "mermaid", "html"} {
-				out := runLiveGate(t, admin, manifests, "-o", format).out
+				out := runLiveGate(t, admin, manifests, withoutGate, "-o", format).out
 				assert.Contains(t, strings.Join(strings.Fields(out), " "), reason, format)
 			}
 		})
 	}
 
-	t.Run("a first sync is complete", func(t *testing.T) {
-		got := runLiveGate(t, admin, clusterAPI, "--require-complete")
+	t.Run("a report on a first sync is complete", func(t *testing.T) {
+		got := runLiveGate(t, admin, clusterAPI, "--no-rollout=false", "--require-complete")
 		assert.Zero(t, got.code, got.out+got.errOut)
 	})
 }

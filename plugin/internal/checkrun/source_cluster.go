@@ -2,10 +2,13 @@ package checkrun
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
 // Cluster is the Source for `check -f clusters --base live`. It compares the proposed manifests, the head,
@@ -49,6 +52,9 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	if err != nil {
 		return nil, s.Hint(err)
 	}
+	if err := r.requireAPIs(state.NotEvaluated); err != nil {
+		return nil, err
+	}
 
 	mode := r.compareOptions()
 	mode.Live, mode.UneditedInputs = true, state.UneditedInputs
@@ -63,4 +69,15 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	c.notEvaluated, c.unexamined, c.unreadWrappers = state.NotEvaluated, state.Unexamined, state.UnreadWrappers
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
+}
+
+// requireAPIs keeps a gate from passing against a cluster that lacks Cluster API or HyperShift, as with the wrong
+// kubeconfig context. Every pool looks new there, so nothing would roll. A check without a gate reports the note.
+func (r reader) requireAPIs(notes []model.NotEvaluated) error {
+	i := slices.IndexFunc(notes, func(note model.NotEvaluated) bool { return note.ID == evidence.APINotInstalled })
+	if i < 0 || !r.Policy.IsGated() {
+		return nil
+	}
+	return fmt.Errorf("%s, and the gate cannot tell what rolls: choose the management cluster with --context, and name only its manifests; "+
+		"if none of the objects exists yet, pass --base none", notes[i].Because)
 }

@@ -3,7 +3,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -61,9 +60,6 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	}
 	if err != nil {
 		return State{}, err
-	}
-	for _, kind := range reading.Absent() {
-		fmt.Fprintf(conn.log, "The cluster does not serve %s yet, so objects of that kind are treated as new. Is this the management cluster?\n", kind)
 	}
 
 	// Read the templates that pools refer to. After a controller change, advisories ask about those of all live pools.
