@@ -30,7 +30,7 @@ func TestAMistakenArgumentIsReportedBeforeTheInputIsLoaded(t *testing.T) {
 		"check -f broken.yaml --base none --write-baseline typo/a.yaml": "write typo/a.yaml",
 		"check -f broken.yaml --base none --report json=typo/a.json":    "write typo/a.json",
 		"approve -f broken.yaml --base none --reason kernel --dir typo": "--dir typo",
-		"wait -f broken.yaml":                                           "no cluster is configured",
+		"wait -f broken.yaml":                                           "need --base-ref",
 		"render-version diff broken.yaml typo.yaml":                     "typo.yaml",
 	} {
 		t.Run(command, func(t *testing.T) {

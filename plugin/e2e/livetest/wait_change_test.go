@@ -55,7 +55,7 @@ func testChange(t *testing.T, h *hosted) {
 	run.Exits(2)
 	run.PrintsLine("--selector", "team=none", "MachineDeployment change/other")
 
-	run = h.waitJSON(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
+	run = h.waitJSON(append(h.repository(cluster+old, cluster+old+other), "--timeout", "1ms")...)
 	run.Exits(3)
 	run.PrintsLine(`"type":"result"`, "MachineDeployment change/other")
 }

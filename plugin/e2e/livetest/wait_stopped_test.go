@@ -17,8 +17,8 @@ import (
 var stoppedScenes = map[string]func(*testing.T, *hosted){
 	"stopped-pause": testPauseByHand, "stopped-pause-git": testPauseOfTheChange, "stopped-pause-later": testPauseOfALaterPush,
 	"stopped-console": testUndoInAConsole, "stopped-flux-base": testFluxBackAtTheBase, "stopped-flux-head": testFluxStillAtHead,
-	"stopped-flux-later": testFluxAtAnUnfetchedRevert, "stopped-deleted": testDeletionByHand, "stopped-no-base": testFilesThatDiffer,
-	"stopped-pause-annotated": testPauseBelowAnAnnotatedCluster, "stopped-pruned": testPruningWithoutABase,
+	"stopped-flux-later": testFluxAtAnUnfetchedRevert, "stopped-deleted": testDeletionByHand, "stopped-no-base": testAdviceWithoutABase,
+	"stopped-pause-annotated": testPauseBelowAnAnnotatedCluster,
 }
 
 const pauseAnnotation = `annotations: {cluster.x-k8s.io/paused: ""}`
@@ -152,25 +152,31 @@ func testDeletionByHand(t *testing.T, h *hosted) {
 	run.PrintsLine(phrase.GoneWithoutChange, "stopped-deleted/web")
 }
 
-func testFilesThatDiffer(t *testing.T, h *hosted) {
+// testAdviceWithoutABase pastes both commands of the refusal into a shell.
+func testAdviceWithoutABase(t *testing.T, h *hosted) {
 	cluster, old := h.runningPool("web", "")
-	run := h.waitJSON(h.repository(cluster + h.webAt("v1.32.2"))[:2]...)
-	run.Exits(0)
-	run.PrintsLine(`"type":"result"`, "--base-ref", "web", "spec.template.spec.version")
+	c := newClone(t).commit(time.Now(), cluster+old, cluster+h.webAt("v1.32.2"))
+	refused := h.wait("-f", c.dir)
+	refused.Exits(2)
 
-	run = h.waitJSON(h.repository(cluster + old)[:2]...)
-	run.Exits(0)
-	requireStates(t, run, poolStates{"web": "Healthy"})
-	require.NotContains(t, run.Output(), "--base-ref")
-}
+	commands := waittest.LinesWith(refused.Output(), "kubectl rollout-pin wait ")
+	require.Len(t, commands, 2, refused.Output())
+	paste := func(command string) *waittest.Run {
+		shell := exec.CommandContext(t.Context(), "bash", "-c", `kubectl() { shift; printf '%s\n' "$@"; }; `+command)
+		shell.Env = []string{"PREVIOUS=" + c.id("HEAD^")}
+		words, err := shell.Output()
+		require.NoError(t, err)
+		return h.start(strings.Fields(string(words))...)
+	}
 
-func testPruningWithoutABase(t *testing.T, h *hosted) {
-	cluster, pool := h.runningPool("web", "")
+	forChange := paste(commands[0])
+	throughout(t, forChange)
+	h.applyAs("kustomize-controller", h.webAt("v1.32.2"))
 	h.counts("web", 3, 1, 2)
-	run := h.wait(h.repository(cluster + pool)[:2]...)
-	throughout(t, run)
+	forPools := paste(commands[1])
+	throughout(t, forPools)
 
-	h.remove(pool)
-	run.Prints(phrase.NotCreated)
-	throughout(t, run) // A rollback would end the command.
+	h.counts("web", 2, 2, 2)
+	forChange.Exits(0)
+	forPools.Exits(0)
 }

@@ -18,9 +18,9 @@ import (
 // repeatedGlobalFlags are repeated in the suggested approve command. None of them holds a credential.
 var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluster", "user", "config"}
 
-// approveArgs returns the shell-quoted flags that make `approve` see the same change as this run. Package
+// ComparisonArgs returns the shell-quoted flags that make `approve` see the same change as this run. Package
 // checkrun adds the hosts that stand in for --fetch-public.
-func (f *Flags) approveArgs() []string {
+func (f *Flags) ComparisonArgs() []string {
 	var args []string
 	for _, name := range slices.Concat(f.ComparisonFlagsExcept("now", "fetch-public"), []string{"gate-scale-down"}, repeatedGlobalFlags) {
 		if !f.commandFlags.Changed(name) {

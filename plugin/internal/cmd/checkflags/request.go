@@ -60,7 +60,7 @@ func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun
 		Now:          f.Input.Clock,
 		NowGiven:     f.Input.Now != "",
 		Suppressions: f.Output.Suppressions(),
-		ApproveArgs:  f.approveArgs,
+		ApproveArgs:  f.ComparisonArgs,
 		Cluster:      f.Input.Connection(),
 		Log:          f.Input.ErrOut,
 	}

@@ -32,7 +32,7 @@ func (o *changeOptions) addFlags(sh *cli.Shared, fs *pflag.FlagSet) {
 	o.Flags = checkflags.New(sh, fs)
 	o.exposedFlags = lists.SortedUnique(o.ComparisonFlagsExcept(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
 	o.Expose(o.exposedFlags...)
-	fs.Lookup("filename").Usage = "wait for the pools in this file, directory or glob\nWith --base-ref, only the pools that the change affects count."
+	fs.Lookup("filename").Usage = "wait for the change to the manifests in this file, directory or glob\nThis flag needs --base-ref."
 	fs.Lookup("base-ref").Usage = "git revision from before the change, such as the commit that the branch had before the push"
 }
 
@@ -53,13 +53,12 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 		return errors.New("--revision cannot be combined with --filename or --base-ref: with those flags, wait checks the changed fields in the cluster, so leave out --revision")
 	}
 
+	if !flags.Changed("base-ref") {
+		return o.missingBaseError(flags)
+	}
+
 	if err := o.takeOverSelectors(flags); err != nil {
 		return err
-	}
-	if o.Base.Ref == "" { // Every pool of the input then counts as new, and is waited for.
-		if err := o.Set("base", "none"); err != nil {
-			return err
-		}
 	}
 	if err := o.Complete(); err != nil {
 		return err
@@ -113,9 +112,6 @@ func (o *changeOptions) plan(ctx context.Context) (*changePlan, error) {
 	}
 	if len(plan.Pools) == 0 && len(plan.Unevaluated) > 0 {
 		return nil, errors.New("the change cannot be evaluated: " + plan.Unevaluated[0])
-	}
-	if o.Base.Ref == "" && len(plan.Pools) == 0 {
-		return nil, errors.New("no pool matches: the input has none; check --filename, --namespace and --selector")
 	}
 	if plan.emptyInput {
 		return nil, errors.New("the input contains no manifests: name the folder of the clusters with --filename")

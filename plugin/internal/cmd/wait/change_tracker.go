@@ -14,7 +14,6 @@ type changeTracker struct {
 	*arrival.Follower
 	plan      *changePlan
 	search    *historySearch
-	hasBase   bool
 	hasPolled bool
 }
 
@@ -23,7 +22,7 @@ func (o *changeOptions) newChangeTracker(ctx context.Context, plan *changePlan, 
 	s := &historySearch{series: plan.series, deadline: deadline, announce: out.announceSearch}
 	history := o.history(ctx, base, plan.Inputs)
 	history.Compare = s.render
-	return &changeTracker{Follower: arrival.NewFollower(plan.Plan, history), plan: plan, search: s, hasBase: base != ""}
+	return &changeTracker{Follower: arrival.NewFollower(plan.Plan, history), plan: plan, search: s}
 }
 
 // withUnappliedCommits handles a cluster that is further behind than --base-ref:

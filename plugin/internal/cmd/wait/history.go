@@ -32,9 +32,6 @@ const maxPaths = 200
 //
 // usedFiles are the files that the manifests of --filename refer to.
 func (o *changeOptions) history(ctx context.Context, base string, usedFiles []string) arrival.History {
-	if base == "" {
-		return arrival.History{}
-	}
 	inputPaths := slices.Clone(o.Input.Filenames)
 	if o.Input.Kustomize != "" || len(inputPaths) == 0 {
 		inputPaths = append(inputPaths, o.Input.Kustomize)

@@ -56,7 +56,6 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		at:             now,
 		warnings:       slices.Concat(applied.Notes, passedOn.Notes),
 		alreadyDeleted: len(applied.AlreadyDeleted),
-		differences:    lists.Map(applied.Differences, observed.Redact),
 		rolledBack:     lists.Map(applied.RolledBack, observed.Redact),
 	}
 	for _, p := range observed.Pools {
@@ -69,7 +68,7 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		s.keptByChange = change.ExistsOnBothSides
 
 		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
-		if r.change.hasBase && s.waitsForPeople() && !awaitsManualReplacement(p, change) {
+		if s.waitsForPeople() && !awaitsManualReplacement(p, change) {
 			if s.Hold == health.HoldPaused && !change.PausedByDesign {
 				out.notices = append(out.notices, s.ID.String()+" was paused before its machines received the change; the pause is not in git, so the wait continues")
 			} else {

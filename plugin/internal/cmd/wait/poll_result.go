@@ -26,8 +26,6 @@ type pollResult struct {
 	alreadyDeleted int
 	// rolledBack has a line for each object in which the change of --filename was undone.
 	rolledBack []string
-	// differences has a line for each object that differs from --filename, if there is no --base-ref.
-	differences []string
 	// whyUnsynced says which Flux or Argo CD object has yet to apply --revision, if any.
 	whyUnsynced string
 	// revisionCaveat says why the commit of --revision is only assumed to be applied.

@@ -14,11 +14,6 @@ import (
 // the pools, as in "2 pools are Healthy, 1 pool is gone". The lines name whatever makes the success mean
 // less than "every pool has the change and is Healthy now".
 func (p *progress) successText(r *pollResult) (result string, lines []string) {
-	var parts []string
-	if len(r.differences) > 0 {
-		parts = append(parts, "the cluster differs from the files (pass --base-ref to wait until a change is applied)")
-		lines = append(lines, r.differences...)
-	}
 	deletedEarly := p.deletedBeforeUpdate(r)
 	for _, name := range deletedEarly {
 		lines = append(lines, "deleted, although the change does not delete this pool: "+name)
@@ -26,6 +21,7 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 
 	deletedWhileWaiting := len(p.seenPools) - len(r.pools)
 	otherDeleted := r.alreadyDeleted + deletedWhileWaiting - len(deletedEarly)
+	var parts []string
 	for _, count := range []struct {
 		n    int
 		what string

@@ -138,12 +138,6 @@ func (o *Options) Run(ctx context.Context) error {
 	out.clusterFlags = shell.Suffix(live.NewConnection(o.Config, o.ErrOut).Args())
 	var clusters []model.Reference
 	if o.change.hasChange() {
-		// Only a change since --base-ref may turn out to need no cluster.
-		if o.change.Base.Ref == "" {
-			if err := o.checkConnection(); err != nil {
-				return err
-			}
-		}
 		plan, err := o.change.plan(ctx)
 		if err != nil {
 			return err

@@ -42,9 +42,6 @@ func (p *poll) compareEdits(ctx context.Context) error {
 			p.delays[e] = notArrived(e.ref, "RolledBack", "the change was rolled back")
 			p.result.RolledBack = append(p.result.RolledBack, displayName(e.ref)+": "+progress.rollbackReason)
 		}
-		if p.hasDriftToReport(e) {
-			p.result.Differences = append(p.result.Differences, displayName(e.ref)+" differs from its manifest in "+progress.lastSeen.describeFields(hasOldValue, hasThirdValue))
-		}
 	}
 	return nil
 }
@@ -54,9 +51,7 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 	if live == nil {
 		return p.handleAbsentObject(ctx, e)
 	}
-	creationWasSeen := e.created && p.follower.progressOf(e).status == applied
-	reportsDrift := p.follower.plan.lacksBaseRevision // see hasDriftToReport
-	if creationWasSeen && !reportsDrift {
+	if e.created && p.follower.progressOf(e).status == applied {
 		return nil // controllers may rewrite a new object, so it only has to go on existing
 	}
 
@@ -95,7 +90,7 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 func (p *poll) needsComparing(e *edit) bool {
 	progress := p.follower.progressOf(e)
 	if e.created {
-		return progress.status == awaited || isListedInSnapshot(e.ref.GroupKind) || p.hasDriftToReport(e)
+		return progress.status == awaited || isListedInSnapshot(e.ref.GroupKind)
 	}
 	return progress.status != supersededBeforeSeen
 }
@@ -126,12 +121,6 @@ func (p *poll) fetchEditedObjects(ctx context.Context, edits []*edit) (*model.Sn
 		return nil, fmt.Errorf("%s: grant the role in gitops/rbac/wait.yaml", refused[0].Message)
 	}
 	return fetched, nil
-}
-
-// hasDriftToReport is for a user who gave manifests, but no earlier revision of them. Every object then counts
-// as created, and has arrived once it exists. Values that differ are reported instead of awaited.
-func (p *poll) hasDriftToReport(e *edit) bool {
-	return p.follower.plan.lacksBaseRevision && !p.follower.progressOf(e).lastSeen.allFields(hasNewValue)
 }
 
 func (p *poll) handleAbsentObject(ctx context.Context, e *edit) error {

@@ -118,8 +118,6 @@ type Result struct {
 	ClustersLackingPools []*model.Object
 	// AlreadyDeleted are the pools that the change deletes, and that no poll has seen.
 	AlreadyDeleted []*Pool
-	// Differences has a line for each object that differs from the files. It is used only without a base.
-	Differences []string
 	// RolledBack has a line for each object that had the change, and was given earlier values again.
 	RolledBack []string
 	// Notes say where the arrival is assumed instead of observed.

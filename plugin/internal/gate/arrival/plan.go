@@ -125,8 +125,6 @@ type Plan struct {
 	// refusals are the objects whose change `check` expects the cluster to refuse. The finished plan
 	// keeps only those that the first poll can confirm or refute.
 	refusals []model.Reference
-	// lacksBaseRevision is true if there is no earlier revision to compare with. The plan then has all pools.
-	lacksBaseRevision bool
 }
 
 func (p *Plan) edits() []*edit {

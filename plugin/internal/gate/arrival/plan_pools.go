@@ -68,7 +68,7 @@ func (p *planner) addIfConcerned(predicted *rollout.Rollout, mgmt *pipeline.Scop
 		return nil
 	}
 	// A pool may roll without any field that wait could watch, as for a new value in a Secret.
-	pool.arrivalUnobservable = len(pool.edits) == 0 && p.change.HasBase() && pool.Effect != Deleted
+	pool.arrivalUnobservable = len(pool.edits) == 0 && pool.Effect != Deleted
 	return p.addPool(predicted, pool, mgmt)
 }
 
@@ -97,7 +97,7 @@ func (p *planner) newPool(predicted *rollout.Rollout, mgmt *pipeline.Scope, outc
 		name = cmp.Or(name, outcome.Old[0].Find("spec", "clusterName").Text())
 	}
 	pool.Cluster = clusterOf(predicted.Kind, predicted.Namespace, name)
-	pool.Effect = p.effectOn(predicted, outcome, mgmt.Outcome(pool.Cluster))
+	pool.Effect = effectOn(predicted, outcome, mgmt.Outcome(pool.Cluster))
 	pool.clusterDeleted = isRemoved(mgmt.Outcome(pool.Cluster)) || pool.standsForWholeCluster()
 	for _, ref := range []model.Reference{pool.Definition, pool.Cluster} {
 		if o, found := mgmt.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
@@ -114,12 +114,12 @@ func setsFirstValue(c rollout.Cause) bool {
 }
 
 // effectOn says whether a pool is created, deleted or kept, from the outcomes of its definition and its Cluster.
-func (p *planner) effectOn(predicted *rollout.Rollout, outcome, cluster *apply.Outcome) Effect {
+func effectOn(predicted *rollout.Rollout, outcome, cluster *apply.Outcome) Effect {
 	isTopologyWorker := predicted.Pool != ""
 	switch {
-	case outcome == nil && p.change.HasBase(): // no rendered manifest defines the pool
+	case outcome == nil: // no rendered manifest defines the pool
 		return Changed
-	case outcome == nil, len(outcome.Old) == 0:
+	case len(outcome.Old) == 0:
 		return Created
 	case isRemoved(outcome), isRemoved(cluster):
 		return Deleted

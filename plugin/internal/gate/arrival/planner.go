@@ -18,7 +18,7 @@ import (
 // push, and selects the pools that are created, deleted or scaled, or that may roll. Where `check` could not
 // tell which pools are concerned, the plan says so in Unevaluated.
 //
-// Without a base revision, all pools are selected. selects is the user's filter, and may be nil.
+// selects is the user's filter, and may be nil.
 func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*model.Object) bool) (*Plan, error) {
 	p := &planner{
 		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
@@ -26,7 +26,6 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 		usedByPool: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
 		refused: map[model.Reference]bool{},
 	}
-	p.lacksBaseRevision = !change.HasBase()
 	p.recordUnknownEffects(result.Changes)
 	p.recordFindings(result.Findings)
 	p.recordRenderFailures(result.Gaps)

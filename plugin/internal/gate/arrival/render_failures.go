@@ -15,12 +15,8 @@ import (
 // values are missing, their pools are known, and are all waited for. Otherwise the plan is incomplete.
 func (p *planner) recordRenderFailures(failures []evaluate.Gap) {
 	for _, failure := range failures {
-		mayRollMachines := failure.Blocks()
 		switch {
-		case p.lacksBaseRevision && mayOmitObjects(failure):
-			// Without a base revision, the user waits for all known pools instead of for one change.
-			p.Notes = append(p.Notes, failure.Message+"; wait does not follow any pools in the missing output")
-		case !mayRollMachines:
+		case !failure.Blocks():
 			continue
 		case rendersPoolsWithUnknownFields(failure):
 			for _, o := range failure.Unit.Objects {
@@ -31,18 +27,6 @@ func (p *planner) recordRenderFailures(failures []evaluate.Gap) {
 			p.notEvaluated(model.Position{}, failure.Message, "supply what is missing with --fetch or --source, name it with --unrelated if it creates no machines, or name the pools to wait for instead of using --filename")
 		}
 	}
-}
-
-// mayOmitObjects reports whether whole objects that the user cares about may be missing from the output,
-// as when a chart is not available.
-func mayOmitObjects(failure evaluate.Gap) bool {
-	if failure.Excluded { // The user ignores it.
-		return false
-	}
-	if failure.LeavesOutputUsable() {
-		return false // Rendering gave usable output. It only could not tell what an edit of one input would do.
-	}
-	return failure.Extent == render.AnyObjects
 }
 
 // rendersPoolsWithUnknownFields reports whether the output has pools, and lacks only the values of some fields.

@@ -121,9 +121,6 @@ func (p *poll) isCreationRolledBack(ctx context.Context, e *edit) (bool, error) 
 	if last.notAppliedSince(p.commitTime()) {
 		return false, nil // the poll saw an older object of that name, which an earlier commit may have deleted
 	}
-	if p.follower.plan.lacksBaseRevision && !toolKeepsReleases(last.live) {
-		return false, nil // every object then counts as added, so any later pruning would look like a rollback
-	}
 
 	later, err := p.follower.laterCommits(ctx, e)
 	if err != nil {

@@ -42,7 +42,7 @@ func (p *planner) changesAlike(predicted *rollout.Rollout, pool *Pool, mgmt, oth
 		return false
 	}
 	effectIn := func(mgmt *pipeline.Scope) Effect {
-		return p.effectOn(predicted, mgmt.Outcome(pool.Definition), mgmt.Outcome(pool.Cluster))
+		return effectOn(predicted, mgmt.Outcome(pool.Definition), mgmt.Outcome(pool.Cluster))
 	}
 	if effectIn(mgmt) != effectIn(other) {
 		return false
