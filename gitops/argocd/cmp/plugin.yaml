@@ -41,7 +41,7 @@ spec:
       The plugin may not find an approval, because the application's folder does not set approvalsDir.
       Before you approve a change, add this line to .rollout-pin.yaml in that folder:
         approvalsDir: approvals
-      Then run this command there, and commit both the setting and the approval:
+      Then run this command there with your reason, and commit both the setting and the approval:
         kustomize build . | kubectl rollout-pin approve -f - --base .rollout-pin-base --prune --reason 'WHY'
       END
       fi

@@ -118,7 +118,7 @@ func TestIntegrationConfigManagementPluginAsAGate(t *testing.T) {
 				line := regexp.MustCompile(`(?m)^  (` + regexp.QuoteMeta(start) + `.*)`).FindStringSubmatch(failure)
 				require.NotNil(t, line, failure)
 				assert.Contains(t, guide, line[1])
-				return strings.Replace(line[1], "kubectl rollout-pin", "kubectl-rollout_pin", 1)
+				return strings.NewReplacer("kubectl rollout-pin", "kubectl-rollout_pin", "WHY", "patch release").Replace(line[1])
 			}
 			shell(advised(shell(generate, 2), "kustomize build . >"), 0)
 			shell(generate, 0)
