@@ -48,5 +48,6 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 
 // mayIgnorePin reports whether it depends on the build of Cluster API if a pinned pool follows this upgrade.
 func (c *Change) mayIgnorePin(p *Pool) bool {
-	return c.Gates.isOff(PinningGate) && !c.draftRequiresUnpin() && c.changesVersion() && p.isPinned() && !p.New.upgradeHeld
+	dependsOnBuild := c.DoubtsPins || c.Gates.isOff(PinningGate) && !c.draftRequiresUnpin()
+	return dependsOnBuild && c.changesVersion() && p.isPinned() && !p.New.upgradeHeld
 }

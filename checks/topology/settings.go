@@ -85,10 +85,19 @@ func (g Gates) isOff(name string) bool {
 	return known && !on
 }
 
+// DecidesPins reports whether the gates name PinningGate, or switch it off. AllAlpha=true does not show that
+// a build has that gate.
+func (g Gates) DecidesPins() bool {
+	_, named := g[PinningGate]
+	return named || g.isOff(PinningGate)
+}
+
 // Settings are what the user decides.
 type Settings struct {
 	Profile Profile
 	Gates   Gates
+	// DoubtsPins is true if no pool may be taken to stay at its pin. The rules of the profile still run.
+	DoubtsPins bool
 	// MaxMinorSkew is an organisation's own limit of minors between a pin and the
 	// topology version, nil for none.
 	MaxMinorSkew *int

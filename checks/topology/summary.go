@@ -18,7 +18,7 @@ type Stay struct {
 	Why string
 	// Headroom is how many minors the control plane may still go up.
 	Headroom int
-	// Uncertain is true if the pool may be upgraded all the same, because the feature gate for pins is off.
+	// Uncertain is true if the pool may be upgraded all the same, because its pin may be ignored.
 	Uncertain bool
 }
 

@@ -33,7 +33,7 @@ type Settings struct {
 	Base *Base `json:"base,omitempty"`
 	// Profile selects the rules for worker version pins: those of the
 	// Cluster API proposal (`caep`), of its draft implementation (`draft-impl`), or of released versions of
-	// Cluster API (`released`).
+	// Cluster API (`released`). A gate relies on a pin only if you set this key.
 	Profile string `json:"profile,omitempty"`
 	// FeatureGates says which feature gates of your Cluster API controllers are on (`true`) or off (`false`).
 	FeatureGates map[string]bool `json:"featureGates,omitempty"`
@@ -49,7 +49,7 @@ type Settings struct {
 	// annotation `rollout-pin.dev/allow-rollout` does not count as an approval.
 	RequireApproval *bool `json:"requireApproval,omitempty"`
 	// GateScaleDown makes a change that gets the warning `rollout/scale-down`, such as `replicas: 0`, count as
-	// a deletion of machines for `noRollout`, `requireApproval` and `maxMachines`.
+	// a deletion of machines for `noRollout`, `requireApproval` and `maxMachines`. With `false`, such a change passes.
 	GateScaleDown *bool `json:"gateScaleDown,omitempty"`
 	// ApprovalsDir names the folder that holds the files which the `approve` command writes.
 	ApprovalsDir string `json:"approvalsDir,omitempty"`
@@ -90,6 +90,7 @@ type Settings struct {
 	// Stamp makes the KRM function add the annotation `rollout-pin.dev/checked` to the objects that it checked.
 	Stamp *bool `json:"stamp,omitempty"`
 	// Prune makes the KRM function count an object as deleted if the object is in `base` but not in the build.
+	// With `false`, the object is assumed to stay. If you set neither value, a missing pool fails the gate.
 	Prune *bool `json:"prune,omitempty"`
 	// Modules lists the folders of the Terraform modules that the KRM function and `check --checks lint`
 	// examine.
@@ -111,6 +112,9 @@ type Base struct {
 	Objects []*yaml.Node `json:"objects,omitempty"`
 	Files   []string     `json:"files,omitempty"`
 }
+
+// GatesScaleDown returns GateScaleDown, whose default is true.
+func (s *Settings) GatesScaleDown() bool { return s.GateScaleDown == nil || *s.GateScaleDown }
 
 // defaultChecks returns the groups that the KRM function evaluates if Checks is empty.
 func (s *Settings) defaultChecks() []string {

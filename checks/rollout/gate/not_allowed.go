@@ -32,7 +32,11 @@ var notAllowed = Rule{Meta: model.Meta{
 
 		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
 		f := in.refusalFinding(r, text, model.Remedy{Kind: model.RemedyRevert, Text: "revert the change"})
-		if advice := renameAdvice(r, created); advice != "" && in.Approval(r).Opens.IsZero() {
+		advice := renameAdvice(r, created)
+		if advice == "" && r.GatedScaleDown != nil {
+			advice = r.GatedScaleDown.HowToKeep
+		}
+		if advice != "" && in.Approval(r).Opens.IsZero() {
 			f.Fix = model.PrependRemedy(f.Fix, advice)
 		}
 		out.Report(f)

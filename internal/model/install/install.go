@@ -57,6 +57,8 @@ type Installation struct {
 	Form       Form
 	// Version is zero if the object does not name a release.
 	Version version.Version
+	// versionBesideVendorTag is what the other fields say, if Version comes from a tag such as v2.11.2_vendor.1.
+	versionBesideVendorTag *version.Version
 	// Build has the fields that select the code to run, such as the image. The most informative comes first.
 	Build []Setting
 	// Settings has the flags and feature gates, and those environment variables that matter for a known

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -54,10 +55,23 @@ func variableSetting(container model.Value, name, value string) Setting {
 
 func (in *Installation) addImage(image Setting) {
 	in.Build = append(in.Build, image)
-	// A tag such as 4.19 or 20260101 is no release of a controller.
-	if _, tag := splitImage(image.Text); strings.Count(tag, ".") >= 2 && !version.ParseOrZero(tag).IsZero() {
-		in.Version = version.ParseOrZero(tag)
+
+	// A tag cannot have a plus sign, so vendors write v2.11.2+vendor.1 as v2.11.2_vendor.1.
+	_, tag := splitImage(image.Text)
+	release, _, isVendorTag := strings.Cut(tag, "_")
+	tagged := version.ParseOrZero(strings.Replace(tag, "_", "+", 1))
+	if strings.Count(release, ".") < 2 || tagged.IsZero() { // 4.19 or 20260101 is no release of a controller.
+		return
 	}
+	if isVendorTag {
+		in.versionBesideVendorTag = new(in.Version)
+	}
+	in.Version = tagged
+}
+
+// RecordedVersion returns the version that the approval of an upgrade stores. It disregards a vendor's tag.
+func (in *Installation) RecordedVersion() version.Version {
+	return *cmp.Or(in.versionBesideVendorTag, &in.Version)
 }
 
 func (in *Installation) addSettings(prefix string, settings model.Value) {

@@ -17,6 +17,8 @@ type ScaleDown struct {
 	// Holder is the object that has the new size, and Position is the edit that sets it.
 	Holder   model.Reference
 	Position model.Position
+	// HowToKeep, if set, names the edit that keeps the machines where a revert may not.
+	HowToKeep string
 	// Former is set if releases up to v0.12.0 reported something else, which their approvals therefore record.
 	Former *FormerScaleDown
 

@@ -98,9 +98,6 @@ func (req *Request) approveCommands(c *comparison, evaluation *evaluate.Result) 
 	if a.NeedsFetch {
 		lastCommit = append(lastCommit, "--fetch")
 	}
-	if req.Policy.options.GateScaleDown {
-		lastCommit = append(lastCommit, "--gate-scale-down")
-	}
 	return []string{a.approveCommand(lastCommit...), a.approveCommand(digests...)}
 }
 

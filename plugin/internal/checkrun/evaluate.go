@@ -38,6 +38,8 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	options.Acceptance = req.acceptance(ctx, c)
 	options.Limits = req.Policy.options.Limits
 	options.GateScaleDown = req.Policy.options.GateScaleDown
+	options.Settings.DoubtsPins = req.Policy.options.doubtsPins()
+	options.KeepsMissingPools = req.Input.KeepsMissingPools
 	options.MissingEvidence = c.missingInput
 	options.PrunedOrEmptiedUnread = slices.Concat(c.change.PrunedUnexamined(c.unexamined), c.unreadWrappers)
 	result, err := evaluate.Run(c.change, options)

@@ -36,11 +36,15 @@ type Options struct {
 	// Given has the names of the flags on the command line. These override the settings file of both
 	// revisions.
 	Given map[string]bool
+
+	// namesProfile is true if a flag or a setting chooses the profile.
+	namesProfile bool
 }
 
 // WithSettings fills in the profile, the feature gates and the limits from the settings file, unless a
 // flag sets them.
 func (o Options) WithSettings(s *config.Loaded) (Options, error) {
+	o.namesProfile = o.Given["profile"] || s.Profile != ""
 	if !o.Given["profile"] {
 		o.Profile = cmp.Or(s.Profile, string(topology.CAEP))
 	}
@@ -50,14 +54,9 @@ func (o Options) WithSettings(s *config.Loaded) (Options, error) {
 	if !o.Given["max-minor-skew"] {
 		o.Topology.MaxMinorSkew = s.MaxMinorSkew
 	}
-	if !o.Given["no-rollout"] {
-		o.Limits.NoRollout = settings.Enabled(s.NoRollout)
-	}
-	if !o.Given["max-machines"] {
-		o.Limits.MaxMachines = s.MaxMachines
-	}
+	o.Limits = o.limitsWith(s)
 	if !o.Given["gate-scale-down"] {
-		o.GateScaleDown = settings.Enabled(s.GateScaleDown)
+		o.GateScaleDown = s.GatesScaleDown()
 	}
 
 	var err error
@@ -68,4 +67,22 @@ func (o Options) WithSettings(s *config.Loaded) (Options, error) {
 		return o, fmt.Errorf("--feature-gates: %w", err)
 	}
 	return o, nil
+}
+
+// limitsWith returns the limits with the noRollout and maxMachines of s, unless a flag sets them.
+func (o Options) limitsWith(s *config.Loaded) gate.Limits {
+	limits := o.Limits
+	if !o.Given["no-rollout"] {
+		limits.NoRollout = settings.Enabled(s.NoRollout)
+	}
+	if !o.Given["max-machines"] {
+		limits.MaxMachines = s.MaxMachines
+	}
+	return limits
+}
+
+// doubtsPins reports whether a pool's pinned version may have no effect. No release of Cluster API is known
+// to honor pins, so a gate relies on them only if the user names a profile or their feature gate.
+func (o Options) doubtsPins() bool {
+	return o.Limits.Active() && !o.namesProfile && !o.Topology.Gates.DecidesPins()
 }

@@ -41,8 +41,8 @@ type Policy struct {
 	isApproveCommand bool
 }
 
-// NewPolicy returns the policy of a gate, which a change cannot weaken by editing the settings. With
-// --require-approval, or if the base has noRollout, the stricter value of both revisions applies.
+// NewPolicy returns the policy of a gate, which a change cannot weaken by editing the settings: the
+// stricter value of both revisions applies.
 func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisions, baseRef string) (Policy, error) {
 	p, err := NewUngatedPolicy(ctx, options, revisions, baseRef)
 	if err != nil {
@@ -61,7 +61,7 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	if requiresApproval && !options.Given["require-approval"] {
 		p.options.Limits.RequireApproval = true
 	}
-	if settings.Enabled(p.base.GateScaleDown) && !options.Given["gate-scale-down"] {
+	if p.base.GatesScaleDown() && !options.Given["gate-scale-down"] {
 		p.options.GateScaleDown = true
 	}
 

@@ -28,6 +28,8 @@ type Input struct {
 
 	// These are the flags --fetch-strict, --fetch-public, --prune and --changed-only.
 	FetchStrict, FetchPublic, Prune, ChangedOnly bool
+	// KeepsMissingPools is true if Prune was set to false, and not merely left out.
+	KeepsMissingPools bool
 	// Version and Commit identify this program in the cache of renders.
 	Version, Commit string
 }

@@ -26,7 +26,6 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 	strictness := func(s *config.Loaded) int {
 		return slices.Index([]string{"never", "error", "warning", "info"}, cmp.Or(s.FailOn, "error"))
 	}
-	profile := func(s *config.Loaded) string { return cmp.Or(s.Profile, string(topology.CAEP)) }
 	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
 	dropsCRDs := slices.ContainsFunc(before.CRDs, func(path string) bool { return !slices.Contains(current.CRDs, path) })
 	alreadyEnforced := func(*Options) {} // NewPolicy and readSetting take these from the base in any case
@@ -38,7 +37,7 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 		},
 		{
 			setting: "gateScaleDown", flag: "gate-scale-down",
-			relaxed: dropped(before.GateScaleDown, current.GateScaleDown),
+			relaxed: before.GatesScaleDown() && !current.GatesScaleDown(),
 			restore: alreadyEnforced,
 		},
 		{
@@ -68,12 +67,12 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 			restore: func(o *Options) { o.FailOn = cmp.Or(before.FailOn, "error") },
 		},
 		// The profile and the feature gates decide whether a pool's own version counts. Either answer can hide
-		// a rollout, so any change of them counts as relaxing.
+		// a rollout, so any change of them counts as relaxing. Even naming the default profile makes the gate rely on pins.
 		{
 			setting: "profile", flag: "profile",
-			relaxed: profile(current) != profile(before),
+			relaxed: current.Profile != before.Profile,
 			restore: func(o *Options) {
-				o.Profile = profile(before)
+				o.Profile, o.namesProfile = cmp.Or(before.Profile, string(topology.CAEP)), before.Profile != ""
 				o.Topology.Profile = topology.Profile(o.Profile)
 			},
 		},

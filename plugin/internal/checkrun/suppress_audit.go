@@ -13,7 +13,7 @@ import (
 
 // audit catches a pull request that suppresses its own failing findings. It clears the marks of
 // the suppressed findings on copies, and applies only the suppressions that existed before the change.
-// Each finding that is left gets a warning. If the base forbids rollouts, or approvals are required, it also
+// Each finding that is left gets a warning. If the base overrides the change, it also
 // loses its suppression, and fails the check.
 func (s suppressions) audit(findings []*model.Finding) []model.Finding {
 	suppressed := lists.Filter(findings, s.policy.needsAudit)

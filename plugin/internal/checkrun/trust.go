@@ -59,22 +59,19 @@ func (o Options) deferredSettings(before, current *config.Loaded) []deferredSett
 
 // enforceBaseSettings decides what happens if the change relaxes a setting:
 //
-//	rollouts are not limited, before or after            the edit applies; the baseTrust is nil
-//	the base has noRollout, or approvals are required    a warning, and the base's value applies
-//	there is another limit, such as maxMachines          a warning, and the edit applies
+//	there is no gate, before or after      the edit applies; the baseTrust is nil
+//	only the change turns the gate on      a warning, and the edit applies
+//	a flag or the base turns the gate on   a warning, and the base's value applies
 //
 // A flag on the command line always wins. Without a base revision, before and current are the same pointer.
 func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *baseTrust) {
-	flagAllowsRollouts := o.Given["no-rollout"] && !o.Limits.NoRollout
-	baseForbidsRollouts := settings.Enabled(before.NoRollout) && !flagAllowsRollouts
-	wasGated := baseForbidsRollouts || before.MaxMachines != nil
-	gated := wasGated || o.Limits.Active()
-	if before == current || !gated {
+	wasGated := o.limitsWith(before).Active()
+	if before == current || !wasGated && !o.Limits.Active() {
 		return o, nil
 	}
 
 	o.Ignore = slices.Clone(o.Ignore)
-	trust := &baseTrust{ignores: before.Ignore, baseWins: baseForbidsRollouts || o.Limits.RequireApproval}
+	trust := &baseTrust{ignores: before.Ignore, baseWins: wasGated}
 	for _, r := range o.relaxations(before, current) {
 		if !r.relaxed || o.Given[r.flag] {
 			continue
@@ -125,7 +122,8 @@ func (p Policy) baseOverridesChange() bool {
 	if p.baseTrust != nil {
 		return p.baseTrust.baseWins
 	}
-	return p.options.Limits.RequireApproval
+	// With --config, there is only one version of the settings, but the change may still add an annotation.
+	return p.options.Limits.RequireApproval || p.baseRef != "" && p.IsGated()
 }
 
 func weakenedGateFinding(message, subject string, at model.Position, baseOverrides bool) model.Finding {

@@ -64,7 +64,7 @@ type Rollout struct {
 	Because []Cause `json:"because"`
 	// TemplateChanges are the effects of those causes on the templates that a topology generates.
 	TemplateChanges []TemplateChange `json:"templateChanges,omitempty"`
-	// MayIgnorePin is true if the verdict is unknown only because the feature gate for pins is off.
+	// MayIgnorePin is true if the verdict is unknown only because the pool's pin may be ignored.
 	MayIgnorePin bool `json:"-"`
 	// ByImage is true if the instances' image decides the verdict instead of their version.
 	ByImage bool `json:"-"`

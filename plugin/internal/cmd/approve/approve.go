@@ -69,9 +69,8 @@ you can copy. That command names each pool as POOL@DIGEST, where DIGEST is a has
 the blocked change. If you name pools in this way, approve needs neither manifests nor --base-ref.
 
 An approval is valid for one specific change. If you make another edit that replaces the pool's
-machines, you must approve again. Scaling the pool does not invalidate the approval. However, with
---gate-scale-down or the setting gateScaleDown, a risky scale-down such as one to zero needs an
-approval too, which is valid only for the new size.
+machines, you must approve again. Scaling the pool does not invalidate the approval. However, a
+risky scale-down such as one to zero needs an approval too, which is valid only for the new size.
 
 If a pool already has a valid approval, approve leaves that approval unchanged, unless you name the
 pool or set a maintenance window with --not-before or --until. If a new approval replaces one whose

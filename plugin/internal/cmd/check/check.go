@@ -46,8 +46,8 @@ check compares your manifests with the base, which is the state before the chang
 
 By default, a rollout does not make check fail. With --require-approval or --no-rollout, check fails
 if the change may replace or delete machines without an approval. This use of check is called the
-gate. A lower replicas value, even 0, passes the gate. To stop a scale to zero and other risky
-scale-downs too, add --gate-scale-down or the setting gateScaleDown.
+gate. A small scale-down passes the gate, but a risky one, such as a scale to zero, needs an
+approval too.
 
 The input can be plain manifests, kustomizations, Helm charts, or a whole Flux or Argo CD
 repository, which check renders as Flux or Argo CD would. check reads a workload cluster only if you

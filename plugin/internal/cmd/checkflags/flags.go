@@ -117,7 +117,7 @@ func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 	fs.StringVar(&f.renderInput.Capabilities.KubeVersion, "kube-version", "", "Kubernetes version of the management cluster, which Helm charts see in .Capabilities")
 	fs.StringSliceVar(&f.renderInput.Capabilities.APIVersions, "api-versions", nil, "additional API versions that Helm charts see in .Capabilities")
 	fs.BoolVar(&f.renderInput.Prune, "prune", false, "treat a pool that the input lacks as deleted\n"+
-		"Use this flag if the input is the complete desired state.")
+		"Use this flag if the input is the complete desired state, and --prune=false if such a pool stays. With neither, a pool that only --base FILE has fails the gate.")
 	fs.BoolVar(&f.renderInput.ChangedOnly, "changed-only", false, "save time by rendering and reporting only the manifests that the change can affect")
 }
 
@@ -125,7 +125,7 @@ func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {
 	fs.StringSliceVar(&f.checkGroups, "checks", nil, "additional checks to run: render, lint or explain\n"+
 		"They check version bumps, Terraform modules and the health of running pools. The checks topology, machinepool and nodepool always run.")
 	cli.SetCompletions(fs, "checks", checkrun.GroupNames...)
-	fs.StringVar(&f.options.Profile, "profile", string(topology.CAEP), cli.ProfileUsage+" A pin has no effect if your controller or CRD is known to lack pins.")
+	fs.StringVar(&f.options.Profile, "profile", string(topology.CAEP), cli.ProfileUsage+" A gate relies on a pin only if you name a profile. A pin has no effect if your controller or CRD is known to lack pins.")
 	fs.StringVar(&f.options.FeatureGates, "feature-gates", "", "feature gates of the Cluster API controllers, as NAME=true,NAME=false")
 	cli.SetCompletions(fs, "profile", topology.Profiles()...)
 	cli.SetCompletions(fs, "feature-gates", cli.KeyPrefixes([]string{topology.PinningGate, topology.TopologyGate, topology.PreflightGate})...)
@@ -135,8 +135,8 @@ func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {
 		"Annotate the pool or its Cluster with "+gate.AllowAnnotation+": REASON.")
 	fs.BoolVar(&f.affected, "affected", true, "also report other Clusters whose ClusterClass or templates change")
 	fs.IntVar(&f.maxMachines, "max-machines", 0, "fail if the change replaces or deletes more machines than this (default: no limit)")
-	fs.BoolVar(&f.options.GateScaleDown, "gate-scale-down", false, "make the gate stop a risky scale-down, such as replicas: 0\n"+
-		"A smaller control plane is risky too. This flag does not turn on the gate.")
+	fs.BoolVar(&f.options.GateScaleDown, "gate-scale-down", true, "make the gate stop a risky scale-down, such as replicas: 0\n"+
+		"Use --gate-scale-down=false to let those pass. This flag does not turn on the gate.")
 	fs.BoolVar(&f.options.Limits.RequireApproval, "require-approval", false, "fail if the change may replace or delete machines without an approval")
 	fs.StringArrayVar(&f.workloads, "workload", nil, "predict whether old nodes will drain, given "+cli.WorkloadFormsUsage)
 }

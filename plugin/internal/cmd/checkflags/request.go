@@ -44,6 +44,7 @@ func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
 func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun.Request {
 	input := f.renderInput
 	input.Files = f.Input.FileOptions()
+	input.KeepsMissingPools = f.allFlags.Changed("prune") && !input.Prune
 	input.Placeholders = f.Input.Placeholders
 	input.Version = f.Input.Build.Version
 	input.Commit = f.Input.Build.Commit

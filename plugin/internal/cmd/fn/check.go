@@ -64,7 +64,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 	return &checkrun.Request{
 		Policy:       policy,
 		Source:       checkrun.Items{List: call.builtListYAML, Base: baseFileNames, BaseList: inlineBaseYAML},
-		Input:        checkrun.Input{Files: input.FileOptions(), Prune: prune},
+		Input:        checkrun.Input{Files: input.FileOptions(), Prune: prune, KeepsMissingPools: call.settings.Prune != nil && !prune},
 		Affected:     true, // Also report the base's Clusters whose class or templates the items change.
 		Now:          input.Clock,
 		NowGiven:     o.now != "",

@@ -27,9 +27,6 @@ type replayer struct {
 func newReplayer(ctx context.Context, flags *checkflags.Flags) (*replayer, error) {
 	options := flags.Options()
 	options.Limits.RequireApproval = true
-	if flags.Input.Loaded.File == "" {
-		options.GateScaleDown = true // The settings file that init writes turns it on.
-	}
 	req, err := flags.Request(ctx, options)
 	if err != nil {
 		return nil, err

@@ -17,9 +17,6 @@ func (s Setup) settings() string {
 # Fail a change that may replace or delete machines, until "kubectl rollout-pin approve" has recorded it.
 noRollout: true
 
-# Count a scale to zero, a smaller control plane and other risky scale-downs as deletions too.
-gateScaleDown: true
-
 # Download remote charts and sources, from the hosts that the base revision uses.
 fetch: true
 `)

@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 )
 
 // The Job ignores the repository's settings, or a commit could switch off its own check. So `preflight init`
@@ -56,12 +55,13 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 	for _, row := range loaded.Effective() {
 		flag := cmp.Or(copiedSettings[row.Name], optInSettings[row.Name])
 		switch {
-		case row.Origin == "default", row.Value == false, slices.Contains(needlessSettings, row.Name), job.Changed(flag):
+		case row.Origin == "default", slices.Contains(needlessSettings, row.Name), job.Changed(flag):
 		case (row.Name == "fetch" || row.Name == "fetchAllow") && !mayDownload():
 		case row.Name == "featureGates":
 			args = append(args, "--"+flag+"="+loaded.Gates())
 		case copiedSettings[row.Name] != "":
 			args = append(args, strings.TrimSuffix(fmt.Sprintf("--%s=%v", flag, row.Value), "=true"))
+		case row.Value == false: // That is the Job's default.
 		case job.Changed("config"): // The Job has a settings file of its own.
 		case job.Lookup(flag) != nil:
 			warnings = append(warnings, fmt.Sprintf("Warning: the Job does not get the setting %s. To use it there, add --%s after --.", row.Name, flag))
@@ -84,7 +84,6 @@ func missingLimitNotes(revision *config.Loaded, job checkrun.Options, jobKinds [
 	}{
 		{"maxMachines", isLower(revision.MaxMachines, job.Limits.MaxMachines), regenerate},
 		{"maxMinorSkew", isLower(revision.MaxMinorSkew, job.Topology.MaxMinorSkew), regenerate},
-		{"gateScaleDown", settings.Enabled(revision.GateScaleDown) && !job.GateScaleDown, regenerate},
 		{"machineKinds", slices.ContainsFunc(revision.MachineKinds, func(kind string) bool { return !slices.Contains(jobKinds, kind) }), mountAdvice},
 	} {
 		if limit.isMissing {

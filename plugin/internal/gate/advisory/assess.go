@@ -108,6 +108,17 @@ func (a Assessment) WhyVerdictNeeded(object model.Reference) string {
 	return ""
 }
 
+// WhyUnreviewed says why the effect of a controller's new build is unknown, or returns "". A patch release
+// does not count, because nearly all advisories begin with a new minor release.
+func (a Assessment) WhyUnreviewed(object model.Reference) string {
+	for _, u := range a.upgrades {
+		if why := u.whyNotCovered(); why != "" && u.comesFrom(object) && !u.staysInMinorRelease() {
+			return u.String() + ", and it is unknown whether that replaces machines, because " + why
+		}
+	}
+	return ""
+}
+
 // poolsAtRisk describes the pools that an advisory about a setting concerns.
 func (u *upgrade) poolsAtRisk(a *provider.Advisory) string {
 	pools := "any " + strings.Join(u.Controller.Manages, " or ")

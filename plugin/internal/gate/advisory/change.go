@@ -21,6 +21,8 @@ type Change struct {
 	Controller *provider.Controller
 	// From and To are zero where the version is not known.
 	From, To version.Version
+	// recordedTo is To as approvals store it.
+	recordedTo version.Version
 	// Object is the manifest that changes, at Field. It is nil for a planned upgrade.
 	Object *model.Object
 	Field  model.Value
@@ -57,7 +59,7 @@ func (c Change) comesFrom(object model.Reference) bool {
 
 // Planned returns an upgrade that the user asks about, and that is in no manifest. From is zero if it is unknown.
 func Planned(c *provider.Controller, running *install.Installation, from, to version.Version) Change {
-	change := Change{Controller: c, From: from, To: to}
+	change := Change{Controller: c, From: from, To: to, recordedTo: to}
 	if running != nil {
 		change.settings = running.Settings
 	}
@@ -132,7 +134,7 @@ func (c Change) identity() string {
 		settings = []string{install.FeatureSet, c.settings[install.FeatureSet].Text}
 	}
 	parts := slices.Concat([]string{c.newBuild}, settings, c.indirectValues)
-	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.To, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
+	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.recordedTo, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
 }
 
 // relevance says whether an advisory is about a change, whatever the pools are.
@@ -171,6 +173,10 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 func (c Change) toReviewedRelease() bool {
 	reviewed := version.ParseOrZero(c.Controller.Reviewed)
 	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)
+}
+
+func (c Change) staysInMinorRelease() bool {
+	return !c.From.IsZero() && !c.To.IsZero() && c.From.MinorString() == c.To.MinorString()
 }
 
 // whyNotCovered says why the advisories do not cover the new build, or returns "".

@@ -96,6 +96,7 @@ func (p pair) bundledChanges(distribution Change) []Change {
 			Controller: provider.ControllerLabelled(bundled.Controller),
 			From:       from,
 			To:         to,
+			recordedTo: to,
 			Object:     distribution.Object,
 			Field:      distribution.Field,
 			newBuild:   distribution.newBuild,

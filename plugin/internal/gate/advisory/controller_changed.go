@@ -22,7 +22,7 @@ const subjectPrefix = "controller/"
 var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 	ID: "rollout/controller-changed", Severity: model.Warning, NeedsBase: true,
 	Title:  "A controller that manages machines changes",
-	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited. For example, the new controller may add a default value, convert a field, or compare more fields than before. Such a change affects all clusters of the controller at once.",
+	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited. For example, the new controller may add a default value, convert a field, or compare more fields than before. Such a change affects all clusters of the controller at once. Under a gate, a new minor release that the advisories do not cover also needs an approval, and so does an image without a version.",
 	Fix:    "Read the release notes. Then, " + safeUpgradeSteps + ".",
 	Source: "upstream reports of rollouts after an upgrade; see docs/controller-upgrades.md",
 	Fails:  example("v1.10.8", "v1.11.4"),

@@ -3,10 +3,10 @@ package delivery
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var onlyInBase = model.Meta{
-	ID: "rollout/only-in-base", Severity: model.Warning, NeedsBase: true,
+	ID: "rollout/only-in-base", Severity: model.Error, Assumes: model.AssumesNothing, NeedsBase: true,
 	Title:  "A pool exists only in the base",
-	Why:    "With --base FILE, you may be checking only some of your manifests, so `check` assumes that a pool which is missing from them stays in the cluster. But if the manifests are complete and you apply them with pruning, the pool and its machines are deleted.",
-	Fix:    "If you gave `check` all your manifests and you apply them with pruning, pass --prune, so that `check` reports the missing pools as deleted.",
+	Why:    "With --base FILE, you may be checking only some of your manifests, so a pool that is missing from them may stay in the cluster. But if the manifests are complete and you apply them with pruning, the pool and its machines are deleted. A gate cannot tell which is the case, unless you say so.",
+	Fix:    "Pass --prune if a missing pool is deleted, and --prune=false if it stays. In the KRM function, set `prune: true` or `prune: false`.",
 	Source: "our own: a gate says what it assumes",
 	Fails:  renamedPoolExample("prod-md-1"),
 	Passes: renamedPoolExample("prod-md-0"),
@@ -19,9 +19,21 @@ func renamedPoolExample(name string) model.Example {
 	}
 }
 
-// OnlyInBase reports a pool that the input lacks.
+// OnlyInBase reports a pool that the input lacks, if the user has not said what happens to it.
 func OnlyInBase(o *model.Object) model.Finding {
-	f := onlyInBase.Finding(o.Kind + " " + o.Name + " is in the base (the state before the change) but not in the new manifests; `check` assumed that it stays in the cluster")
+	return missingPoolFinding(o, ", so it is unknown whether it is deleted")
+}
+
+// KeptInBase warns of a pool that the input lacks, and that stays according to the user.
+func KeptInBase(o *model.Object) model.Finding {
+	f := missingPoolFinding(o, "; `check` assumed that it stays in the cluster")
+	f.Severity = model.Warning
+	f.Fix = &model.Fix{Description: "if you apply these manifests with pruning, turn on --prune, or `prune` in the KRM function"}
+	return f
+}
+
+func missingPoolFinding(o *model.Object, consequence string) model.Finding {
+	f := onlyInBase.Finding(o.Kind + " " + o.Name + " is in the base (the state before the change) but not in the new manifests" + consequence)
 	f.Object, f.Position = o.Ref(), o.At(o.Value)
 	return *f
 }

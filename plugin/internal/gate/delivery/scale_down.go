@@ -23,7 +23,7 @@ const ScaleDownID = "rollout/scale-down"
 var scaleDown = model.Meta{
 	ID: ScaleDownID, Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
-	Why: "Scaling a pool down is not a rollout, so the gate counts the machines as deleted only with the setting gateScaleDown or with --gate-scale-down. This rule warns about five risky cases. A pool with zero replicas runs no pods. " +
+	Why: "An ordinary scale-down passes the gate. This rule warns about five risky cases, in which the gate counts the machines as deleted, unless you set `gateScaleDown: false`. A pool with zero replicas runs no pods. " +
 		"If a pool loses more than half of its machines, and more than five, the new size may be a typing error. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
 		"Only a cluster shows the size of an autoscaled pool, so between git revisions any lower maximum counts, and so does a higher `replicas` below the maximum. " +

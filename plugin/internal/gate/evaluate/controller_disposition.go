@@ -18,6 +18,11 @@ func dispositionOf(c *objectChange, controllers advisory.Assessment) (Dispositio
 	if why := controllers.WhyVerdictNeeded(ref); why != "" {
 		return Unaccounted, why
 	}
+	// An installer that was not read from the cluster looks new at every sync.
+	mayBeUnchanged := c.base == clusterBase && c.action == created
+	if why := controllers.WhyUnreviewed(ref); why != "" && c.isGated && !mayBeUnchanged {
+		return Unaccounted, why
+	}
 	if controllers.Rolls(ref) {
 		return Evaluated, "this change of the controller is known to replace machines, so the report shows a result for each affected pool"
 	}

@@ -25,7 +25,8 @@ const (
 	NoEffect
 	// Excluded changes are named by --ignore or --unrelated, or are outside the selection.
 	Excluded
-	// NotCovered changes are for a node manager that this tool does not evaluate.
+	// NotCovered changes are for a node manager that this tool does not evaluate. Under a gate, those that
+	// may reach a running node are Unaccounted instead.
 	NotCovered
 	// Outside changes are not machine-related.
 	Outside

@@ -74,7 +74,8 @@ func (a approver) unmarkedApprovalOfPools(cluster rollout.Rollout) gate.Approval
 }
 
 // unmarkedApprovalOfUpgrade keeps the approvals of v0.12.0 and earlier valid. Those releases wrote no entry
-// for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it.
+// for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it,
+// but only while that gate is off, since their reports then warned of the pin.
 func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approval {
 	for _, pool := range a.upgradesBesidePin(pinned) {
 		if answer := poolInAnyForm(a.matcher.Unmarked(), pool); isApprovedNowOrLater(answer) {
@@ -88,7 +89,7 @@ func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approva
 // pinned pool.
 func (a approver) upgradesBesidePin(pinned rollout.Rollout) []rollout.Rollout {
 	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
-	if !pinned.MayIgnorePin || hasOtherRisk {
+	if !pinned.MayIgnorePin || a.gate.doubtsPins || hasOtherRisk {
 		return nil
 	}
 	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }

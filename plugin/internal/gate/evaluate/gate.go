@@ -33,6 +33,8 @@ type gatekeeper struct {
 	suppress  func([]*model.Finding)
 	// baseUnknown is true if the user gave no base, which only the KRM function allows.
 	baseUnknown bool
+	// doubtsPins is true if pinned pools are unknown although their feature gate is not known to be off.
+	doubtsPins bool
 	// unaccounted are the changes with an unknown effect, which need an approval.
 	unaccounted     []approvalRequest
 	neededByRequest map[approvalRequest]*neededApproval
@@ -52,6 +54,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		digests:         digests,
 		suppress:        options.Acceptance.Suppress,
 		baseUnknown:     options.BaseUnknown,
+		doubtsPins:      options.Settings.DoubtsPins,
 		neededByRequest: map[approvalRequest]*neededApproval{},
 		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
 	}

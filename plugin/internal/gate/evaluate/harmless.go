@@ -62,7 +62,9 @@ func (c *objectChange) mayHaveEffect(f field) bool {
 	}
 	switch f.path[1] {
 	case "labels":
-		return c.mayBeSelectedByLabels
+		// A MachineConfigPool finds its MachineConfigs by machineconfiguration.openshift.io/role.
+		group := c.object().Group()
+		return c.mayBeSelectedByLabels || group == wellknown.MachineConfigGroup && hasDomainOfGroup(f.path[2], group)
 	case "annotations":
 		return hasDomainOfGroup(f.path[2], c.object().Group())
 	}

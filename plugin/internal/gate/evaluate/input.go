@@ -46,7 +46,11 @@ func prepare(change *pipeline.Change, scope *pipeline.Scope, kapp *kapp, options
 		missing.onlyInBase = onlyInBase(mgmt)
 	}
 	if options.Limits.Active() { // The gate is on.
-		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
+		finding := delivery.OnlyInBase
+		if options.KeepsMissingPools {
+			finding = delivery.KeptInBase
+		}
+		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, finding)})
 	}
 
 	// A default that only one state spells out is no change, so both get the API server's defaults.

@@ -51,6 +51,9 @@ type objectChange struct {
 	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
 	kappVersioned bool
 
+	// isGated is true if rollouts are limited. Otherwise, the objects of other node managers and the unreviewed
+	// upgrades of controllers only get a warning, and the wait command skips them.
+	isGated bool
 	// now is the time that the controllers are assumed to see.
 	now time.Time
 	// contents says what the change does to the manifests that the object embeds.

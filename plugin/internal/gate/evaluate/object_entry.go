@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -95,6 +96,12 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 func (c *objectChange) advice() model.Advice {
 	if c.relation == possibleInput {
 		return model.Advise("supply the missing source with --fetch and its login, or with --source URL=PATH")
+	}
+	if c.role == kinds.NodeManager && c.action == created && c.base == partialBase {
+		return model.AdviseOrReview("if the object already exists, add it to the base")
+	}
+	if c.autoNodeEffect() != "" { // No input shows Karpenter's nodes.
+		return model.AdviseReview()
 	}
 	if c.action == deleted && c.referrers == currentReferrers {
 		restore := "restore " + c.object().Kind + " " + c.object().Name

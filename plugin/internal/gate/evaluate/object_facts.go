@@ -44,6 +44,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	}
 	c.base = baseKindOf(mgmt, c)
 	c.now = f.options.Now
+	c.isGated = f.options.Limits.Active()
 	if c.action == updated && !mgmt.Change.ComparesRevisions() {
 		c.comparesTwoDumps = management.CameFromAPIServer(c.old) && management.CameFromAPIServer(c.new)
 	}

@@ -27,6 +27,9 @@ func (c *objectChange) disposition() (Disposition, string) {
 		return disposition, reason
 	}
 	if effect := c.autoNodeEffect(); effect != "" {
+		if c.isGated {
+			return Unaccounted, effect + "; it is unknown how many nodes that affects"
+		}
 		return NotCovered, effect
 	}
 	if c.mayHideRefusal() {
@@ -62,7 +65,7 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 	case c.editsOnlyIgnoredMetadata():
 		return NoEffect, "the change edits only metadata that no controller acts on"
 	case c.role == kinds.NodeManager:
-		return NotCovered, kinds.Manager(c.object().GroupKind()) + " may replace or restart nodes because of this change"
+		return c.dispositionOfOtherManager()
 	case c.contents == poolTemplates:
 		return NoEffect, "it embeds only templates that no ClusterClass uses, and a pool rolls only when the name of its template changes"
 	case c.contents == unaffectedPools:

@@ -19,6 +19,8 @@ type Options struct {
 	Acceptance Acceptance
 	// GateScaleDown makes the limits apply to the changes that get the warning rollout/scale-down.
 	GateScaleDown bool
+	// KeepsMissingPools is true if the user says that a pool which only a base file has stays in the cluster.
+	KeepsMissingPools bool
 	// Groups limits the groups of rules that run; empty means all.
 	Groups []string
 	// Selects is the user's selection by namespace, label or field.

@@ -2,7 +2,6 @@ package evaluate
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -15,11 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A lower size is no rollout, so it never changes whether a pool rolls. With the setting gateScaleDown,
+// A lower size is no rollout, so it never changes whether a pool rolls. Unless gateScaleDown is false,
 // a pool that gets the warning rollout/scale-down also gets a GatedScaleDown. Only the gate sees such a
 // pool as deleted; reports and drain forecasts still see a scale-down.
-
-const ungatedScaleDownHint = "The gate stops this scale-down only with the setting gateScaleDown or with --gate-scale-down."
 
 // withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
 // The result has the warnings about risky scale-downs, but a reported finding that says the same only gets their advice.
@@ -47,9 +44,6 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		}
 		risk.Warning.FormerFile = risk.Warning.File
 		risk.Warning.Position = locator.FindingPosition(&risk.Warning)
-		if !options.GateScaleDown {
-			risk.Warning.Fix.Description = strings.TrimSuffix(risk.Warning.Fix.Description, ".") + ". " + ungatedScaleDownHint
-		}
 		if i := indexOfResetWarning(risk, reported); i >= 0 {
 			reported[i].Fix = risk.Warning.Fix
 		} else {

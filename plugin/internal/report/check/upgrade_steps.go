@@ -155,6 +155,8 @@ func (s ClusterSummary) stayText(stay topology.Stay) string {
 		caveat = ", but may roll for another reason"
 	}
 	switch {
+	case stay.Uncertain && s.Change.DoubtsPins:
+		return display.Clean(fmt.Sprintf("%s is pinned to %s, but may be upgraded too, because no release of Cluster API is known to honor pins", stay.Pool, stay.Version))
 	case stay.Uncertain:
 		return display.Clean(fmt.Sprintf("%s is pinned to %s, but may be upgraded too, because the feature gate for pins is off", stay.Pool, stay.Version))
 	case stay.Version.IsZero():

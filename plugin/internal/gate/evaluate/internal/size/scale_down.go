@@ -47,9 +47,10 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	}
 
 	// change.field is the lowered size, and change.holder the object that has that field.
-	warning := delivery.ScaleDown(after.object, change.field, r, change.warning, change.advice)
+	howToKeep := howToKeepRealSize(before, after, change)
+	warning := delivery.ScaleDown(after.object, change.field, r, change.warning, cmp.Or(change.advice, howToKeep))
 	warning.Position = change.holder.At(change.field)
-	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position}
+	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position, HowToKeep: howToKeep}
 	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
 	if onlyLarge {
 		poolspec.MarkOnlyLarge(&scaleDown)
@@ -58,6 +59,16 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 		scaleDown.Former = &former
 	}
 	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown}
+}
+
+// howToKeepRealSize returns advice for replicas below the size that a cluster shows, or else "". The pool may have
+// grown through an autoscaler or by hand, and then there is no commit to revert.
+func howToKeepRealSize(before, after size, change reduction) string {
+	observed := before.observed()
+	if observed == nil || change.field != after.replicas() {
+		return ""
+	}
+	return cmp.Or(adviceAboutReplicas(after), fmt.Sprintf("to keep the pool's current size, set replicas to %d", *observed))
 }
 
 // isLarge reports whether a pool loses most of its machines. One that has only drifted from an idle HelmRelease

@@ -4,8 +4,8 @@
 // Scaling down passes the gate, with these exceptions:
 //
 //   - Scaling to zero, losing most of a large pool, shrinking a control plane, a lower maximum that the pool
-//     may exceed, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. With the
-//     setting gateScaleDown, it also fails as a deletion.
+//     may exceed, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. Unless
+//     gateScaleDown is false, it also fails as a deletion.
 //   - Upgrading a HelmRelease that writes the replicas of an autoscaled pool: only warns.
 //   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
 //     deletion.

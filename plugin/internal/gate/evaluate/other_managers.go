@@ -1,0 +1,70 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// No rule knows when Karpenter, Hive or another node manager replaces nodes. A gate therefore passes only
+// those changes of their objects that cannot reach a running node, such as a new Karpenter NodePool.
+
+// harmlessInKarpenter are read only when Karpenter decides whether and where to add a node.
+var harmlessInKarpenter = patterns("spec.limits", "spec.weight")
+
+func (c *objectChange) dispositionOfOtherManager() (Disposition, string) {
+	manager := kinds.Manager(c.object().GroupKind())
+	if cause := c.whatMayReachNodes(); cause != "" && c.isGated {
+		return Unaccounted, "it is unknown which nodes " + manager + " replaces, restarts or deletes because of " + cause
+	}
+	return NotCovered, manager + " may replace or restart nodes because of this change"
+}
+
+// whatMayReachNodes names the part of the change that may affect running nodes, or returns "".
+func (c *objectChange) whatMayReachNodes() string {
+	switch c.action {
+	case deleted:
+		return "the deletion of this object"
+	case created:
+		// These kinds are not read from a cluster, so there they look new at every sync.
+		if c.base != clusterBase && actsOnExistingNodes(c.new.GroupKind()) {
+			return "this new object"
+		}
+		return ""
+	}
+
+	edits := lists.Filter(c.fields, func(f field) bool {
+		isHarmless := c.new.Group() == wellknown.KarpenterGroup && f.within(harmlessInKarpenter)
+		return c.mayHaveEffect(f) && !isHarmless && !f.editsOnlyNulls()
+	})
+	switch {
+	case len(edits) > 0:
+		return "the edit of " + lists.JoinAtMost(paths(edits), 3)
+	case c.mayChangeInvisibly():
+		return "a change that the manifests do not show: " + c.hiddenChange
+	}
+	return ""
+}
+
+// actsOnExistingNodes is true for a MachineConfig or ClusterCurator, and false for a kind that adds a pool or cluster.
+func actsOnExistingNodes(gk model.GroupKind) bool {
+	return gk.Group == wellknown.MachineConfigGroup || gk.Group == wellknown.OCMClusterGroup
+}
+
+// editsOnlyNulls reports whether an edit adds or drops a null, such as the `creationTimestamp: null` of generated
+// manifests. If that is the only key of a template's metadata, the metadata may go with it.
+func (f field) editsOnlyNulls() bool {
+	isEmpty := func(v model.Value) bool {
+		if !v.IsMap() || f.path[len(f.path)-1] != "metadata" {
+			return !v.Exists()
+		}
+		for _, value := range v.Fields() {
+			if value.Exists() {
+				return false
+			}
+		}
+		return true
+	}
+	return isEmpty(f.old) && isEmpty(f.new)
+}
