@@ -174,7 +174,10 @@ func deletesCluster(r rollout.Rollout) bool {
 	return r.How == rollout.Deleted && r.GatedScaleDown == nil && (r.IsCluster() || r.IsControlPlane())
 }
 
-func canDeferUpgrade(r rollout.Rollout) bool { return isWorkerRolledBy(r, "spec.topology.version") }
+// canDeferUpgrade is false for a pinned pool, on which the annotation is refused.
+func canDeferUpgrade(r rollout.Rollout) bool {
+	return isWorkerRolledBy(r, "spec.topology.version") && !r.MayIgnorePin
+}
 
 func followsClusterVariable(r rollout.Rollout) bool {
 	return isWorkerRolledBy(r, "spec.topology.variables")

@@ -71,7 +71,7 @@ func clusterWithGrownPool(t *testing.T, release, files string) string {
 }
 
 func preflightOfGrownPool(t *testing.T, files string) program.Result {
-	return program.RunLive(t, clusterWithGrownPool(t, poolRelease, files), "preflight", "flux", "--kustomization", "pools", "--require-approval", "--gate-scale-down")
+	return program.RunLive(t, clusterWithGrownPool(t, poolRelease, files), "preflight", "flux", "--kustomization", "pools", "--require-approval")
 }
 
 func TestOnlyAnUpgradeResetsAnAutoscaledPool(t *testing.T) {
@@ -117,7 +117,7 @@ func TestALiveClusterShowsWhetherAReleaseIsUpgraded(t *testing.T) {
 			fixture.CommitOnMain(t, dir)
 			t.Chdir(dir)
 			kubeconfig := clusterWithGrownPool(t, poolRelease, files)
-			got := program.RunLive(t, kubeconfig, "check", "-f", ".", "--base", "live", "--require-approval", "--gate-scale-down")
+			got := program.RunLive(t, kubeconfig, "check", "-f", ".", "--base", "live", "--require-approval")
 			assert.Equal(t, row.wantCode, got.Code, got.Stdout+got.Stderr)
 			if row.wantCode == 1 {
 				assert.Contains(t, got.Stdout, "rollout/replicas-reset")
@@ -148,7 +148,7 @@ func TestAResetThatOnlyThePreflightStopsCanBeApproved(t *testing.T) {
 				return preflightOfGrownPool(t, strings.Join(revision, ""))
 			}
 
-			blocked := approveAndSync("--base-ref", "main", "--gate-scale-down")
+			blocked := approveAndSync("--base-ref", "main")
 			require.Equal(t, 1, blocked.Code, blocked.Stdout+blocked.Stderr)
 			assert.Contains(t, blocked.Stdout, "remove replicas")
 

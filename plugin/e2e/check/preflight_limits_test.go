@@ -9,23 +9,41 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestPreflightGatesAScaleToZeroOnRequest(t *testing.T) {
+func TestPreflightGatesAScaleToZero(t *testing.T) {
 	emptied := strings.Replace(hookPool, "replicas: 3", "replicas: 0", 1)
 	require.NotEqual(t, hookPool, emptied)
 	scene := newHookScene(t, emptied)
 
 	for _, tool := range []string{"flux", "argocd"} {
 		t.Run(tool, func(t *testing.T) {
-			byDefault := scene.run(t, tool, "pools")
-			assert.Equal(t, 0, byDefault.Code, byDefault.Stdout)
-			assert.Contains(t, byDefault.Stdout, "rollout/scale-down")
-
-			gated := scene.run(t, tool, "pools", "--gate-scale-down")
+			gated := scene.run(t, tool, "pools")
 			assert.Equal(t, 1, gated.Code, gated.Stdout)
 			assert.Contains(t, gated.Stdout, "rollout/not-allowed")
-			assert.Regexp(t, `approve .*--gate-scale-down`, gated.Stdout)
+			assert.Contains(t, gated.Stdout, "set replicas to 3")
 			assert.Regexp(t, `approve .*MachineDeployment/prod/web@[0-9a-f]{32}`, gated.Stdout)
+
+			switchedOff := scene.run(t, tool, "pools", "--gate-scale-down=false")
+			assert.Zero(t, switchedOff.Code, switchedOff.Stdout)
+			assert.Contains(t, switchedOff.Stdout, "rollout/scale-down")
 		})
+	}
+}
+
+// The Job cannot tell whether these objects are new, so it would block every sync.
+func TestObjectsThatAJobDoesNotReadBlockNoSync(t *testing.T) {
+	for name, manifest := range map[string]string{
+		"MachineConfig":  "{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, metadata: {name: chrony}, spec: {kernelType: realtime}}\n",
+		"ClusterCurator": "{apiVersion: cluster.open-cluster-management.io/v1beta1, kind: ClusterCurator, metadata: {name: east, namespace: prod}, spec: {desiredCuration: upgrade}}\n",
+		"EC2NodeClass":   "{apiVersion: karpenter.k8s.aws/v1, kind: EC2NodeClass, metadata: {name: general}, spec: {role: nodes}}\n",
+		"provider":       "{apiVersion: operator.cluster.x-k8s.io/v1alpha2, kind: InfrastructureProvider, metadata: {name: docker, namespace: prod}, spec: {version: v1.99.0}}\n",
+	} {
+		scene := newHookScene(t, hookPool, manifest)
+		for _, tool := range []string{"flux", "argocd"} {
+			t.Run(name+" under "+tool, func(t *testing.T) {
+				got := scene.run(t, tool, "pools")
+				assert.Zero(t, got.Code, got.Stdout+got.Stderr)
+			})
+		}
 	}
 }
 

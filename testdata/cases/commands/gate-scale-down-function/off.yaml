@@ -4,7 +4,7 @@ functionConfig:
   apiVersion: rollout-pin.dev/v1alpha1
   kind: RolloutPin
   metadata: {name: gate}
-  spec: {base: {files: [base.yaml]}, noRollout: true, gateScaleDown: true}
+  spec: {base: {files: [base.yaml]}, noRollout: true, gateScaleDown: false}
 items:
 - apiVersion: cluster.x-k8s.io/v1beta2
   kind: MachineDeployment
