@@ -60,6 +60,27 @@ spec:
 	}
 }
 
+func TestAnUnreviewedControllerBlocksOnlyIfItDiffersFromTheCluster(t *testing.T) {
+	const manager = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: capa-controller-manager, namespace: capa-system}
+spec: {template: {spec: {containers: [{name: manager, image: "example.com/cluster-api-aws-controller:v2.98.0"}]}}}
+`
+	s := fakekube.New(t)
+	s.Kinds = append(s.Kinds, fakekube.Kind{Group: "apps", Version: "v1", Resource: "deployments", Kind: "Deployment"})
+	s.Add(t, manager+"---\n"+hookPool)
+	kubeconfig := s.Kubeconfig(t, "", "east")
+
+	for tag, wantCode := range map[string]int{"v2.98.0": 0, "v2.98.1": 0, "${VERSION}": 0, "v2.99.0": 1, "latest": 1} {
+		t.Run(tag, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "manager.yaml")
+			require.NoError(t, os.WriteFile(file, []byte(strings.Replace(manager, "v2.98.0", tag, 1)+"---\n"+hookPool), 0o600))
+			got := program.RunLive(t, kubeconfig, "check", "-f", file, "--base", "live", "--no-rollout")
+			assert.Equal(t, wantCode, got.Code, got.Stdout+got.Stderr)
+		})
+	}
+}
+
 // releaseServer has clusterctl's inventory and no Deployment.
 func releaseServer(t *testing.T, name, version, objects string) string {
 	t.Helper()

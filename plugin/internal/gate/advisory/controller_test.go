@@ -55,6 +55,16 @@ func TestChanges(t *testing.T) {
 	assert.Empty(t, Changes(nil, snapshot(t, operator("Core", "cluster-api", "v1.11.3")).All()), "a first installation")
 }
 
+func TestStoredApprovalsDoNotHaveTheVersionOfAVendorTag(t *testing.T) {
+	old, changed := sides(object("apps/v1", "Deployment", "capa-controller-manager",
+		"spec: {template: {spec: {containers: [{name: manager, image: 'example.com/a:v2.<8~9>.0_vendor.1'}]}}}"))
+	changes := Changes(snapshot(t, old).All(), snapshot(t, changed).All())
+
+	require.Len(t, changes, 1)
+	assert.Equal(t, "infrastructure-aws goes from v2.8.0+vendor.1 to v2.9.0+vendor.1", changes[0].String())
+	assert.NotContains(t, changes[0].identity(), "v2.9")
+}
+
 func TestConditionsSeeWhatATopologyGenerates(t *testing.T) {
 	ref := func(group, kind string) string {
 		return "ref: {apiVersion: " + group + ".cluster.x-k8s.io/v1beta1, kind: " + kind + ", name: a}"

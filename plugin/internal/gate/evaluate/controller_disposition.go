@@ -18,9 +18,7 @@ func dispositionOf(c *objectChange, controllers advisory.Assessment) (Dispositio
 	if why := controllers.WhyVerdictNeeded(ref); why != "" {
 		return Unaccounted, why
 	}
-	// An installer that was not read from the cluster looks new at every sync.
-	mayBeUnchanged := c.base == clusterBase && c.action == created
-	if why := controllers.WhyUnreviewed(ref); why != "" && c.isGated && !mayBeUnchanged {
+	if why := controllers.WhyUnreviewed(ref); why != "" && c.gatesUnknownEffect() {
 		return Unaccounted, why
 	}
 	if controllers.Rolls(ref) {

@@ -84,18 +84,20 @@ func TestAPoolThatOnlyTheBaseHas(t *testing.T) {
 	lacking := func(pool string) sides {
 		return sides{file("all.yaml", plainCluster+pool), file("all.yaml", plainCluster)}
 	}
-	const warning = "warning rollout/only-in-base"
+	const rule = "rollout/only-in-base"
+	keeping := func(o *evaluate.Options) { o.KeepsMissingPools = true }
 	generated := workers("MachineDeployment", "hypershift.openshift.io/nodePool: clusters/web", "3", "Docker")
 	testScenarios(t, partialFolders, map[string]scenario{
-		"is assumed to stay, with a warning": {change: lacking(web), says: warning},
-		"so is a NodePool":                   {change: lacking(nodePool), says: warning},
-		"no warning if the input has it":     {change: sides{file("all.yaml", nodePool), file("all.yaml", nodePool)}, omits: warning},
-		"none without a gate":                {change: lacking(web), option: limits(gate.Limits{}), omits: warning},
-		"none for a dump":                    {change: lacking(stored(web)), omits: warning},
-		"none if HyperShift generates it":    {change: lacking(generated), omits: warning},
-		"none outside the selection":         {change: lacking(web), option: leavingOut("web"), omits: warning},
+		"fails the gate":                  {change: lacking(web), blocked: rule},
+		"so does a NodePool":              {change: lacking(nodePool), blocked: rule},
+		"only a warning if it stays":      {change: lacking(web), option: keeping, says: "warning " + rule},
+		"no finding if the input has it":  {change: sides{file("all.yaml", nodePool), file("all.yaml", nodePool)}, omits: rule},
+		"none without a gate":             {change: lacking(web), option: limits(gate.Limits{}), omits: rule},
+		"none for a dump":                 {change: lacking(stored(web)), omits: rule},
+		"none if HyperShift generates it": {change: lacking(generated), omits: rule},
+		"none outside the selection":      {change: lacking(web), option: leavingOut("web"), omits: rule},
 	})
 	testScenarios(t, liveCluster, map[string]scenario{
-		"none against a cluster": {change: lacking(web), omits: warning},
+		"none against a cluster": {change: lacking(web), omits: rule},
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
 // objectChange is a changed object, with the facts that decide whether it passes the gate. compareObjects
@@ -51,8 +52,7 @@ type objectChange struct {
 	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
 	kappVersioned bool
 
-	// isGated is true if rollouts are limited. Otherwise, the objects of other node managers and the unreviewed
-	// upgrades of controllers only get a warning, and the wait command skips them.
+	// isGated is true if rollouts are limited.
 	isGated bool
 	// now is the time that the controllers are assumed to see.
 	now time.Time
@@ -71,6 +71,14 @@ func (c *objectChange) object() *model.Object { return cmp.Or(c.new, c.old) }
 // isUnrelated reports whether neither its kind nor its use ties an object to machines.
 func (c *objectChange) isUnrelated() bool {
 	return c.role == kinds.Unrelated && c.relation == noRelation
+}
+
+// gatesUnknownEffect reports whether the objects of other node managers and the unreviewed upgrades of controllers
+// need an approval. Otherwise they only get a warning, and the wait command skips them.
+func (c *objectChange) gatesUnknownEffect() bool {
+	// An object that is not read from the cluster, or whose variables have no value, seems to change at every sync.
+	mayEqualStored := c.base == clusterBase && (c.action == created || c.action == updated && slices.ContainsFunc(c.new.Placeholders, render.LacksValue))
+	return c.isGated && !mayEqualStored
 }
 
 func (c *objectChange) isAcceptedUpdate() bool { return c.action == updated && !c.refused }

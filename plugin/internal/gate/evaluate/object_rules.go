@@ -27,7 +27,7 @@ func (c *objectChange) disposition() (Disposition, string) {
 		return disposition, reason
 	}
 	if effect := c.autoNodeEffect(); effect != "" {
-		if c.isGated {
+		if c.gatesUnknownEffect() {
 			return Unaccounted, effect + "; it is unknown how many nodes that affects"
 		}
 		return NotCovered, effect

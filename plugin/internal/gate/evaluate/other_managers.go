@@ -15,7 +15,7 @@ var harmlessInKarpenter = patterns("spec.limits", "spec.weight")
 
 func (c *objectChange) dispositionOfOtherManager() (Disposition, string) {
 	manager := kinds.Manager(c.object().GroupKind())
-	if cause := c.whatMayReachNodes(); cause != "" && c.isGated {
+	if cause := c.whatMayReachNodes(); cause != "" && c.gatesUnknownEffect() {
 		return Unaccounted, "it is unknown which nodes " + manager + " replaces, restarts or deletes because of " + cause
 	}
 	return NotCovered, manager + " may replace or restart nodes because of this change"
@@ -27,8 +27,7 @@ func (c *objectChange) whatMayReachNodes() string {
 	case deleted:
 		return "the deletion of this object"
 	case created:
-		// These kinds are not read from a cluster, so there they look new at every sync.
-		if c.base != clusterBase && actsOnExistingNodes(c.new.GroupKind()) {
+		if actsOnExistingNodes(c.new.GroupKind()) {
 			return "this new object"
 		}
 		return ""

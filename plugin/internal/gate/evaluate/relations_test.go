@@ -36,8 +36,8 @@ func TestWhyAnObjectIsMachineRelated(t *testing.T) {
 			change: replacing(released(web, "valuesFrom: [{kind: ConfigMap, name: banner, valuesKey: text, targetPath: text}]")+banner, "hello", "goodbye"),
 			says:   "evaluated: ConfigMap fleet/banner: it is an input of HelmRelease fleet/shop",
 		},
-		"a node manager passes with a warning": {
-			change: greets(object("karpenter.sh/v1", "NodePool", "spot", "spec: {text: hello}")), says: "warning rollout/not-covered",
+		"another node manager has an unknown effect": {
+			change: greets(object("karpenter.sh/v1", "NodePool", "spot", "spec: {text: hello}")), blocked: "it is unknown which nodes Karpenter",
 		},
 	})
 }
