@@ -75,8 +75,8 @@ func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
 	for flags, want := range map[string]string{
 		"-f dns --base-ref HEAD --changed-only":                 "^Verdict: passes: rollouts were not evaluated",
 		"-f fleet -f values.yaml --base fleet":                  "^Verdict: passes: nothing rolls in what could be read",
-		"-f fleet --base fleet --base other":                    "^Verdict: passes: nothing rolls in the input, which lacks 1 pool",
-		"-f apps --base fleet":                                  "^Verdict: passes: rollouts were not evaluated",
+		"-f fleet --base fleet --base other --prune=false":      "^Verdict: passes: nothing rolls in the input, which lacks 1 pool",
+		"-f apps --base fleet --prune=false":                    "^Verdict: passes: rollouts were not evaluated",
 		"-f apps --base-ref HEAD":                               "^Verdict: passes: rollouts were not evaluated",
 		"-f apps --base-ref HEAD --changed-only":                "^Verdict: passes: rollouts were not evaluated",
 		"-f fleet/template.yaml --base-ref HEAD --changed-only": "^Verdict: passes: nothing rolls\n",

@@ -28,7 +28,7 @@ func TestGateRejectsEmptyInput(t *testing.T) {
 	assert.NotZero(t, program.RunPiped(t, "Error: chart not found", "check --base shop.yaml -f - --no-rollout").Code)
 	assert.NotZero(t, program.RunPiped(t, "", "check --base shop.yaml --no-rollout -f "+t.TempDir()).Code)
 	assert.Zero(t, program.RunPiped(t, "", "check --base shop.yaml -f new.yaml").Code, "without a gate")
-	assert.Zero(t, program.RunPiped(t, "apiVersion: v1\nkind: Service\nmetadata: {name: a}", "check --base shop.yaml -f - --no-rollout").Code)
+	assert.Zero(t, program.RunPiped(t, "apiVersion: v1\nkind: Service\nmetadata: {name: a}", "check --base shop.yaml -f - --no-rollout --prune=false").Code)
 }
 
 func TestGateNeedsLiveReads(t *testing.T) {

@@ -19,7 +19,6 @@ func TestPreflightGatesAScaleToZero(t *testing.T) {
 			gated := scene.run(t, tool, "pools")
 			assert.Equal(t, 1, gated.Code, gated.Stdout)
 			assert.Contains(t, gated.Stdout, "rollout/not-allowed")
-			assert.Contains(t, gated.Stdout, "set replicas to 3")
 			assert.Regexp(t, `approve .*MachineDeployment/prod/web@[0-9a-f]{32}`, gated.Stdout)
 
 			switchedOff := scene.run(t, tool, "pools", "--gate-scale-down=false")

@@ -81,7 +81,8 @@ func TestFnGroups(t *testing.T) {
 
 		"the orchestrator's annotations are no change": {list: listOf("noRollout: true, "+base(pool), orchestrated), out: "kustomize.config.k8s.io/id", lacks: "rollout/"},
 		"prune":                {list: listOf("noRollout: true, prune: true, "+base(pool), other), code: program.ExitFindings, errOut: "error rollout/not-allowed NodePool a/workers"},
-		"without prune":        {list: listOf("noRollout: true, "+base(pool), other), errOut: "rollout/only-in-base"},
+		"without prune":        {list: listOf("noRollout: true, "+base(pool), other), code: program.ExitFindings, errOut: "error rollout/only-in-base"},
+		"prune: false":         {list: listOf("noRollout: true, prune: false, "+base(pool), other), errOut: "warning rollout/only-in-base"},
 		"prune without a base": {list: listOf("prune: true", pool), code: program.ExitFailed, errOut: "prune needs a base"},
 		"a gate beside lint":   {list: listOf("checks: [lint], noRollout: true, prune: true, "+base(pool), other), code: program.ExitFindings, errOut: "rollout/not-allowed"},
 	} {

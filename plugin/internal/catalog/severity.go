@@ -50,7 +50,7 @@ var OtherSeverities = map[string]string{
 	"rollout/missing-secret":                "The finding is only a warning unless your change is known to cause the problem. For example, it is a warning if the Secret or key was already missing before your change, or if it is not certain that your change removes the Secret or key.",
 	"rollout/missing-template":              "The finding is an error if your change is certain to delete the template, if the template is known to be missing from the cluster, or if a gate compares git revisions and the base revision had the template that the reference named before.",
 	"rollout/no-image-for-version":          warningUnlessIntroduced,
-	"rollout/only-in-base":                  "The finding is a warning with `--prune=false`, or with `prune: false` in the KRM function.",
+	"rollout/only-in-base":                  "The finding is a warning with `--prune=false`, with `prune: false` in the KRM function, or if the pool in the base has a status, as in a shortened dump.",
 	"rollout/plain-skew":                    "The finding is only a warning if your change leaves the pool's own version as it is, or if AKS may already have upgraded the control plane automatically.",
 	"rollout/raised-together":               "The severity is info for a pool of a managed Kubernetes service, which only reports errors until the control plane is upgraded.",
 	"rollout/refused-value":                 warningUnlessIntroduced,

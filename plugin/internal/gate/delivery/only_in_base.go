@@ -24,7 +24,7 @@ func OnlyInBase(o *model.Object) model.Finding {
 	return missingPoolFinding(o, ", so it is unknown whether it is deleted")
 }
 
-// KeptInBase warns of a pool that the input lacks, and that stays according to the user.
+// KeptInBase warns of a pool that the input lacks, and that is assumed to stay.
 func KeptInBase(o *model.Object) model.Finding {
 	f := missingPoolFinding(o, "; `check` assumed that it stays in the cluster")
 	f.Severity = model.Warning

@@ -8,8 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
@@ -46,11 +44,7 @@ func prepare(change *pipeline.Change, scope *pipeline.Scope, kapp *kapp, options
 		missing.onlyInBase = onlyInBase(mgmt)
 	}
 	if options.Limits.Active() { // The gate is on.
-		finding := delivery.OnlyInBase
-		if options.KeepsMissingPools {
-			finding = delivery.KeptInBase
-		}
-		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, finding)})
+		missing.report.Merge(model.Result{Findings: onlyInBaseFindings(missing.onlyInBase, options)})
 	}
 
 	// A default that only one state spells out is no change, so both get the API server's defaults.

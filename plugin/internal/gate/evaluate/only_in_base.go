@@ -6,6 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -29,4 +31,15 @@ func onlyInBase(mgmt management.Cluster) []*model.Object {
 		}
 	}
 	return out
+}
+
+// onlyInBaseFindings fails a gate for each of those pools, unless it is known to stay.
+func onlyInBaseFindings(pools []*model.Object, options Options) []model.Finding {
+	return lists.Map(pools, func(o *model.Object) model.Finding {
+		// A pool with a status comes from a shortened dump, which also has what controllers and other teams create.
+		if options.KeepsMissingPools || management.CameFromAPIServer(o) {
+			return delivery.KeptInBase(o)
+		}
+		return delivery.OnlyInBase(o)
+	})
 }
