@@ -43,5 +43,6 @@ func annotatedExample(flag, to, annotation, baseAnnotation string) model.Example
 func withoutBaseObject(e model.Example) model.Example {
 	desired, base, _ := strings.Cut(e.Files, "-- base.yaml --\n")
 	e.Files = desired + "-- base.yaml --\n" + strings.ReplaceAll(base, "prod", "other")
+	e.Args += " --prune=false"
 	return e
 }

@@ -97,7 +97,7 @@ func TestInstallersAgainstACluster(t *testing.T) {
 		{name: "an unreadable Deployment", account: oldest, manifest: installerJob, value: "new", wantDeniedKind: "Deployment.apps"},
 		{name: "unchanged flags", account: released, manifest: installerFlags, value: "old"},
 		{name: "changed flags", account: released, manifest: installerFlags, value: "new", wantCode: 1, wantAtRisk: 2},
-		{name: "a new release", account: current, manifest: k0rdentManagement, value: "kcm-1-5-0", wantVersions: []string{"v1.4.0", "v1.5.0"}},
+		{name: "a new release", account: current, manifest: k0rdentManagement, value: "kcm-1-5-0", wantCode: 1, wantVersions: []string{"v1.4.0", "v1.5.0"}},
 		{name: "an unreadable Management", account: released, manifest: k0rdentManagement, value: "kcm-1-5-0", wantDeniedKind: "Management"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
