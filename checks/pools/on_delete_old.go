@@ -2,6 +2,7 @@ package pools
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -25,5 +26,9 @@ var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 		return
 	}
 	at := p.Object.Get("spec", "rollout", "strategy", "type")
-	out.Report(p.newFinding(objectField{p.Object, at}, plural.Are(p.outdatedCount(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)"))
+	f := p.newFinding(objectField{p.Object, at}, plural.Are(p.outdatedCount(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)")
+	if poolspec.HasMembers(p.Object) { // The rule's own fix is for workers.
+		f.Fix = &model.Fix{Description: p.holdFor(ForDeletion).Advice}
+	}
+	out.Report(f)
 }}

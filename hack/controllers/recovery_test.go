@@ -45,15 +45,20 @@ func shopWithImages(t *testing.T) string {
 		"metadata: {name: missing-image}\nspec: {template: {spec: {customImage: '" + missingImage + "'}}}\n"
 }
 
+// threeMembers enlarges the control plane, because explain prints no command that deletes a member of a smaller one.
+var threeMembers = []string{"replicas: 1\n", "replicas: 3\n"}
+
 var incidents = []incident{
 	{
 		name: "the image of a control plane is corrected", fleet: shopWithImages,
+		prepare:     threeMembers,
 		change:      []string{"name: shop-cp-1\n", "name: missing-image\n"},
 		repair:      []string{"name: missing-image\n", "name: shop-cp-2\n"},
 		wantCommand: "delete",
 	},
 	{
 		name: "the image in a ClusterClass is corrected during an upgrade", fleet: managed,
+		prepare:     threeMembers,
 		change:      slices.Concat(newTopology, []string{"customImage: cp:1", "customImage: " + missingImage}),
 		repair:      []string{"customImage: " + missingImage, "customImage: cp:2"},
 		wantCommand: "delete",

@@ -35,8 +35,8 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
-	if diagnosis.Health == Progressing && diagnosis.Blamed == nil && len(r.Assessment.machinesWithOldError) > 0 {
-		r.Assessment.wait = waitAfterCorrection(analysis, r.Assessment.machinesWithOldError[0])
+	if diagnosis.Health == Progressing && diagnosis.Blamed == nil {
+		r.awaitMachineWithOldError(analysis, diagnosis)
 	}
 	r.Assessment.providerFails = providerFails(analysis, oldestWait)
 	silentProvider := cause.SilentProvider(analysis, diagnosis, oldestWait)
@@ -163,9 +163,6 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		lastStep:     cmp.Or(text.AdviceToRemoveHooks(analysis.Tree, diagnosis.Blamed), text.AdviceToReplace(analysis.Tree, replacement)),
 	}
 	a.Advice = a.withLastStep(a.Advice)
-	if replacement.Decision == cause.DeleteNow {
-		a.machinesWithOldError = lists.Map(replacement.Failed, func(unmet steps.Unmet) *model.Object { return unmet.Object.Object })
-	}
 
 	if diagnosis.Blamed != nil && diagnosis.Blamed.IsOverdue() {
 		a.Step = diagnosis.Blamed.Step

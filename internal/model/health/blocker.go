@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -100,6 +101,24 @@ func (r *Report) Advice() []string {
 		advice = append(advice, group[0].Subject()+": "+group[0].advice)
 	}
 	return r.Assessment.withLastStep(advice)
+}
+
+// takeAdviceOfBlockers copies the advice of a better assessment. The blockers themselves stay, as findings quote them.
+func (r *Report) takeAdviceOfBlockers(refined *Report) {
+	type key struct {
+		object *model.Object
+		step   Step
+	}
+	better := map[key]Blocker{}
+	for _, b := range refined.Blockers {
+		better[key{b.Object, b.Step}] = b
+	}
+
+	for i, b := range r.Blockers {
+		if updated, found := better[key{b.Object, b.Step}]; found {
+			r.Blockers[i].advice, r.Blockers[i].adviceTemplate = updated.advice, updated.adviceTemplate
+		}
+	}
 }
 
 func (r *Report) routineWaits() []string {

@@ -46,8 +46,6 @@ type Assessment struct {
 
 	// lastStep ends the incident once its cause is gone, such as deleting a failed Machine. Advice ends with it.
 	lastStep string
-	// machinesWithOldError are the failed Machines whose error is about a spec that the pool no longer has.
-	machinesWithOldError []*model.Object
 
 	// Package-level functions, such as Headline, return these fields, to keep them out of the public API.
 	headline             string

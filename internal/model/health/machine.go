@@ -1,8 +1,6 @@
 package health
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
@@ -34,7 +32,7 @@ func AssessMachine(r *Report, machine *model.Object) {
 	if diagnosis := cause.DiagnoseMachine(analysis, m); diagnosis.Blamed != nil {
 		assessed.Step = text.SummarizeCause(t, diagnosis).Sentence
 		assessed.Chain = lists.Map(diagnosis.Chain, newLink)
-		if diagnosis.Blamed.IsOverdue() && !slices.Contains(r.Assessment.machinesWithOldError, machine) {
+		if diagnosis.Blamed.IsOverdue() && !cause.HasOldError(t, m) {
 			assessed.Advice = text.Advice(analysis, diagnosis)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -41,12 +40,20 @@ func newWait(analysis cause.Analysis, oldestWait cause.Diagnosis) Wait {
 	}
 }
 
-// waitAfterCorrection names the Machine that a pool waits for although its spec has been corrected. It has no fix,
-// because the user has just applied that.
-func waitAfterCorrection(analysis cause.Analysis, machine *model.Object) Wait {
-	wait := newWait(analysis, cause.DiagnoseMachine(analysis, analysis.Tree.ObjectFor(machine)))
-	wait.Fix = ""
-	return wait
+// awaitMachineWithOldError names the Machine, if any, that a Progressing pool waits for although its spec has been
+// corrected. The wait has no fix, because the user has just applied that, and no rollout is promised.
+func (r *Report) awaitMachineWithOldError(analysis cause.Analysis, diagnosis cause.Diagnosis) {
+	m := cause.MachineWithOldError(analysis, diagnosis)
+	if m == nil {
+		return
+	}
+
+	a := &r.Assessment
+	a.wait = newWait(analysis, cause.DiagnoseMachine(analysis, m))
+	a.wait.Fix = ""
+	if len(a.Advice) == 0 {
+		a.next = []string{text.AdviceAfterCorrection(analysis, m)}
+	}
 }
 
 // WaitOf returns the pool's oldest wait. It is zero for a pool that fails, or waits for nothing.

@@ -67,7 +67,8 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 		a.Step = updated.Step
 		a.Chain = updated.Chain
 		a.Also = updated.Also
-		a.Advice, a.lastStep, a.machinesWithOldError = updated.Advice, updated.lastStep, updated.machinesWithOldError
+		a.Advice, a.lastStep, a.next = updated.Advice, updated.lastStep, updated.next
+		r.takeAdviceOfBlockers(refined)
 		a.causeSummary = updated.causeSummary
 		a.wait = updated.wait
 	}
@@ -134,7 +135,13 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
 	r.newMachineFailsSilently = false
 	stuckStep := *diagnosis.Blamed
-	a.Advice = a.withLastStep([]string{text.DrainFix(t, stuckStep, evidence.Fix, evidence.ProtectsData)}) // for a drain, this adds a hint about its timeout
+	fix := text.DrainFix(t, stuckStep, evidence.Fix, evidence.ProtectsData) // for a drain, this adds a hint about its timeout
+	a.Advice = a.withLastStep([]string{fix})
+	for i, b := range r.Blockers {
+		if b.Object == stuckStep.Object.Object && b.Step == stuckStep.Step {
+			r.Blockers[i].advice, r.Blockers[i].adviceTemplate = fix, fix
+		}
+	}
 	if evidence.Report != nil {
 		a.Chain = slices.Insert(a.Chain, 0, *evidence.Report)
 	}

@@ -40,6 +40,7 @@ providerHooks:
 - agentmachine # Agent: the host reboots into discovery
 - k3s
 - kcp-cleanup  # kubeadm and k0s
+- rke-bootstrap-cleanup # Rancher: until the member has left etcd
 - rke2-cleanup
 - rke2-lb-exclusion
 - tcp-cleanup  # Talos

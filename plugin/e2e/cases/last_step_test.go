@@ -23,6 +23,7 @@ type dumpEdit struct{ kind, name, patch string }
 const (
 	deadWorker     = "shop-md-0-f4j4d-m75hs"
 	deleteWorker   = `kubectl delete machine\.cluster\.x-k8s\.io ` + deadWorker + ` -n default$`
+	stepsInWords   = `do not revert.* \(1\) run etcdctl endpoint health --cluster.* \(2\) .*etcdctl member remove.* \(3\) then delete the Machine`
 	checkOfWorkers = `{apiVersion: cluster.x-k8s.io/v1beta2, spec: {clusterName: shop, selector: {matchLabels: {cluster.x-k8s.io/deployment-name: shop-md-0}},
 		checks: {unhealthyNodeConditions: [{type: Ready, status: Unknown, timeoutSeconds: %d}]}}}`
 )
@@ -31,7 +32,7 @@ const (
 func TestLastStep(t *testing.T) {
 	const worker, member = "within-limit-guard/worker.yaml", "stranded-member-a/retries.yaml"
 	threeMembers := []dumpEdit{{"Machine", "shop-cp-prvff", "null"}, {"KubeadmControlPlane", "shop-cp", "{status: {replicas: 3}}"}}
-	const onlyMember = "only-member-guard/input.yaml"
+	const onlyMember, deadMember = "only-member-guard/input.yaml", "dead-host-a/input.yaml"
 	const sinceLong = "lastTransitionTime: '2027-01-04T19:20:00Z'"
 	// stop gives the Machine's instance a failure, and its Node the status and reason.
 	stop := func(name, node string) []dumpEdit {
@@ -94,35 +95,65 @@ func TestLastStep(t *testing.T) {
 		{
 			name: "the only member has stopped, so the cluster is unreachable", dump: onlyMember, pool: "kcp/shop-cp",
 			edits: stop("shop-cp-nbftp", "status: Unknown, reason: ConnectionDown"),
-			want:  "reason at the provider; do not delete the Machine, because it has the only copy of etcd$",
+			want:  "reason at the provider; do not delete Machine shop-cp-nbftp, because etcd cannot spare it$",
 		},
 		{
 			name: "the only member has stopped, and the status of its Node is stale", dump: onlyMember, pool: "kcp/shop-cp",
 			edits: stop("shop-cp-nbftp", "status: 'True', reason: NodeReady"),
-			want:  "do not delete the Machine, because it has the only copy of etcd$",
+			want:  "do not delete Machine shop-cp-nbftp, because etcd cannot spare it$",
 		},
 		{
-			name: "the Node of a second member is down, which its Machine does not show yet", dump: "dead-host-a/input.yaml", pool: "kcp/shop-cp",
+			name: "the Node of a second member is down, which its Machine does not show yet", dump: deadMember, pool: "kcp/shop-cp",
 			edits: []dumpEdit{{"Node", "shop-cp-2v9tg", "{apiVersion: v1, status: {conditions: [{type: Ready, status: Unknown}]}}"}},
-			want:  "check with etcdctl member list",
+			want:  stepsInWords,
 		},
 		{name: "two healthy members remain", dump: member, pool: "kcp/shop-cp", edits: threeMembers, want: `kubectl delete \S+ shop-cp-6dfqs -n default$`},
 		{
 			name: "two healthy members remain, but etcd lists others", dump: member, pool: "kcp/shop-cp",
 			edits: append(slices.Clone(threeMembers), dumpEdit{"KubeadmControlPlane", "shop-cp", "{status: {conditions: [{type: EtcdClusterHealthy, status: 'False', reason: NotHealthy}]}}"}),
-			want:  "check with etcdctl member list",
+			want:  stepsInWords,
 		},
 		{
-			name: "two healthy members remain, and are a quorum of all that etcd lists", dump: member, pool: "kcp/shop-cp",
+			name: "a quorum of all that etcd lists is no proof", dump: member, pool: "kcp/shop-cp",
 			edits: append(slices.Clone(threeMembers), dumpEdit{
 				"KubeadmControlPlane", "shop-cp", "{status: {conditions: [{type: EtcdClusterHealthy, status: 'False', reason: NotHealthy}, {type: Available, status: 'True'}]}}",
 			}),
-			want: `kubectl delete \S+ shop-cp-6dfqs -n default$`,
+			want: stepsInWords,
+		},
+		{
+			name: "the control plane is being scaled down to one replica", dump: deadMember, pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{spec: {replicas: 1}}"}},
+			want:  stepsInWords,
+		},
+		{
+			name: "the controller has not seen the last edit", dump: deadMember, pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{metadata: {generation: 99}}"}},
+			want:  stepsInWords,
+		},
+		{
+			name: "a member without proof is paused", dump: deadMember, pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{spec: {replicas: 1}}"}, {"Machine", "shop-cp-nbftp", "{metadata: {annotations: {cluster.x-k8s.io/paused: ''}}}"}},
+			want:  `has the annotation cluster\.x-k8s\.io/paused, .* is over$`,
+		},
+		{
+			name: "one replica has an external etcd", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{spec: {kubeadmConfigSpec: {clusterConfiguration: {etcd: {external: {endpoints: [etcd]}}}}}}"}},
+			want:  `check the API servers of the other Machines, and delete this one only if there are others and all of them answer$`,
+		},
+		{
+			name: "the instance of an exempt worker has stopped, and its Node still seems Ready", dump: worker, pool: "md/shop-md-0",
+			edits: append(stop(deadWorker, "status: 'True', reason: NodeReady"), dumpEdit{"Machine", deadWorker, "{metadata: {annotations: {cluster.x-k8s.io/skip-remediation: ''}}}"}),
+			want:  `reason at the provider; Machine \S+ has the annotation cluster\.x-k8s\.io/skip-remediation, so find out why before you have it replaced$`,
+		},
+		{
+			name: "the instance of a member without proof has stopped, and its Node still seems Ready", dump: deadMember, pool: "kcp/shop-cp",
+			edits: append(stop("shop-cp-nbftp", "status: 'True', reason: NodeReady"), dumpEdit{"KubeadmControlPlane", "shop-cp", "{spec: {replicas: 1}}"}),
+			want:  "do not delete Machine shop-cp-nbftp, because the input does not show that etcd can spare it$",
 		},
 		{
 			name: "a provider's hook stays beside a third party's", dump: "orphan-hook-control/input.yaml", pool: "kcp/shop-cp",
 			edits: []dumpEdit{{"Machine", "shop-cp-dwhzb", "{metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup: velero}}}"}},
-			want:  `recover\.md#workers.* shop-cp-dwhzb -n default pre-terminate\S+/backup-$`,
+			want:  `from the Machine; .* shop-cp-dwhzb -n default pre-terminate\S+/backup-$`,
 		},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -142,7 +173,8 @@ func TestAdviceSoonAfterTheCorrection(t *testing.T) {
 
 	t.Run("the Machine is within its limit", func(t *testing.T) {
 		report := string(explainEdited(t, dump, nil, "kcp/shop-cp", "--now", "2027-01-04T19:40:00Z"))
-		assert.Contains(t, report, "The controller waits for Machine shop-cp-tslns")
+		assert.Contains(t, report, "does not reach Machine shop-cp-tslns, which has no Node, and the controller waits for it; if it still has none")
+		assert.NotContains(t, report, "name one that exists")
 		assert.NotContains(t, report, "kubectl delete")
 	})
 	t.Run("the control plane is within its limit", func(t *testing.T) {
@@ -151,9 +183,66 @@ func TestAdviceSoonAfterTheCorrection(t *testing.T) {
 		report := string(explainEdited(t, dump, []dumpEdit{{"KubeadmControlPlane", "shop-cp", blocked}}, "kcp/shop-cp"))
 		assert.Contains(t, report, "Progressing")
 		assert.Contains(t, report, "Machine shop-cp-tslns has no ready instance")
-		assert.Contains(t, report, "kubectl delete machine.cluster.x-k8s.io shop-cp-tslns -n default")
+		assert.Contains(t, report, "etcdctl member remove")
 		assert.NotContains(t, report, "name one that exists")
 	})
+	t.Run("both are within their limits", func(t *testing.T) {
+		report := string(explainEdited(t, "abandoned-member-control/input.yaml", nil, "kcp/shop-cp", "--now", "2027-01-04T18:26:00Z"))
+		assert.Contains(t, report, "does not reach Machine shop-cp-w2fbg")
+		assert.NotContains(t, report, "starts a rollout")
+	})
+	t.Run("a second member is down", func(t *testing.T) {
+		const down = "status: Unknown, reason: NodeReadyUnknown, message: 'Kubelet stopped posting node status.', lastTransitionTime: '2027-01-04T22:00:00Z'"
+		edit := dumpEdit{"Machine", "shop-cp-prvff", "{status: {deprecated: null, conditions: [{type: NodeHealthy, " + down + "}, {type: NodeReady, " + down + "}]}}"}
+		report := string(explainEdited(t, "stranded-member-a/retries.yaml", []dumpEdit{edit}, "kcp/shop-cp"))
+		assert.Contains(t, report, "o controller replaces Machine shop-cp-prvff", "the dead member must leave etcd first")
+		assert.NotContains(t, report, "name one that exists")
+		assert.NotContains(t, report, "kubectl delete")
+	})
+}
+
+func TestAdviceForAMemberWhoseNodeIsUnmatched(t *testing.T) {
+	const dump = "other-id-a/input.yaml"
+	withOtherID := filepath.Join(casetest.Dir(t, "other-id-a"), "nodes.yaml")
+	advice := func(t *testing.T, nodes string, edits ...dumpEdit) string {
+		t.Helper()
+		var report struct{ Overview []struct{ Advice []string } }
+		require.NoError(t, json.Unmarshal(explainEdited(t, dump, edits, "kcp/shop-cp", "--workload", "shop="+nodes, "--now", "2027-01-05T01:31:51Z", "-o", "json"), &report))
+		return strings.Join(report.Overview[0].Advice, "\n")
+	}
+
+	t.Run("the Node has no ID", func(t *testing.T) {
+		content, err := os.ReadFile(withOtherID)
+		require.NoError(t, err)
+		withoutID := filepath.Join(t.TempDir(), "nodes.yaml")
+		require.NoError(t, os.WriteFile(withoutID, []byte(strings.ReplaceAll(string(content), "providerID:", "podCIDR:")), 0o600))
+
+		got := advice(t, withoutID)
+		assert.Regexp(t, `do not revert.*set spec\.providerID of Node \S+ to the Machine's, and run explain again$`, got)
+		assert.NotContains(t, got, "member remove")
+	})
+	t.Run("the Node has another ID, and the spec has been corrected", func(t *testing.T) {
+		got := advice(t, withOtherID, dumpEdit{"KubeadmControlPlane", "shop-cp", "{spec: {version: v1.32.9}}"})
+		assert.Regexp(t, `^the pool's edit does not reach Machine shop-cp-5j9xg.*`+stepsInWords, got)
+		assert.NotContains(t, got, "lacks spec.providerID")
+	})
+}
+
+func TestStepsFitTheProvider(t *testing.T) {
+	for _, row := range []struct{ kind, want string }{
+		{"RKE2ControlPlane", `member remove.*stop its rke2-server service.*no longer lists the member, and only then delete the Machine`},
+		{"KThreesControlPlane", `member remove.*stop its k3s service.*no longer lists the member, and only then delete the Machine`},
+		{"TalosControlPlane", `talosctl -n NODE etcd status.*etcd remove-member.*then delete the Machine`},
+	} {
+		t.Run(row.kind, func(t *testing.T) {
+			content, err := os.ReadFile(filepath.Join(casetest.Dir(t, "dead-host-a"), "input.yaml"))
+			require.NoError(t, err)
+
+			report := string(explainDump(t, []byte(strings.ReplaceAll(string(content), "KubeadmControlPlane", row.kind)), row.kind+"/shop-cp", "-o", "json"))
+			assert.Regexp(t, row.want, report)
+			assert.NotContains(t, report, "kubectl delete")
+		})
+	}
 }
 
 func TestAdviceForADeletedNodeOfAMember(t *testing.T) {
@@ -197,10 +286,15 @@ func explainEdited(t *testing.T, dump string, edits []dumpEdit, args ...string) 
 
 	content, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
 	require.NoError(t, err)
-	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "dump.json"), content, 0o600))
+	return explainDump(t, content, args...)
+}
 
-	a, err := pool.run(request{Dir: dir, Args: slices.Concat([]string{"explain", "-n", "default", "-f", "dump.json", "--now", "2027-01-04T23:00:00Z", "--fail-on", "never"}, args)})
+func explainDump(t *testing.T, content []byte, args ...string) []byte {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "dump.yaml"), content, 0o600))
+
+	a, err := pool.run(request{Dir: dir, Args: slices.Concat([]string{"explain", "-n", "default", "-f", "dump.yaml", "--now", "2027-01-04T23:00:00Z", "--fail-on", "never"}, args)})
 	require.NoError(t, err)
 	require.Zero(t, a.Code, "%s", a.Stderr)
 	return a.Stdout

@@ -22,9 +22,15 @@ import (
 // workloadReaders bounds the workload clusters that are in memory at once.
 const workloadReaders = 4
 
+// refinablePool is a NodePool or a pool of Cluster API.
+type refinablePool interface {
+	Health() *health.Report
+	Refine(cluster *health.WorkloadCluster, find health.EvidenceFinder) *workloadcluster.UnavailableError
+}
+
 type poolInCluster struct {
 	cluster workloadcluster.ID
-	report  *health.Report
+	pool    refinablePool
 }
 
 // newWorkloadReader returns nil without --workload.
@@ -37,33 +43,16 @@ func newWorkloadReader(req *Request) (*workload.Reader, error) {
 
 // refineFromWorkloadClusters implements --workload. The management cluster may show only that a drain is
 // stuck, while the workload cluster shows what blocks it. So this reads the cluster of each pool that is
-// not Healthy or whose update in place was reverted, and refines the pool's health report.
+// not Healthy or whose update in place was reverted, and refines the pool's cause and advice.
 //
 // It returns notes about what could not be read. management is nil for files.
 func refineFromWorkloadClusters(ctx context.Context, reader *workload.Reader, management *source.Cluster, explained explanation) ([]model.NotEvaluated, error) {
 	clusters := lists.GroupBy(poolsToRefine(explained), func(m poolInCluster) workloadcluster.ID { return m.cluster })
 	notes := make([][]model.NotEvaluated, len(clusters))
 	errs := make([]error, len(clusters))
-	lastSteps := make([]string, len(explained.nodePools))
-	for i, p := range explained.nodePools {
-		lastSteps[i] = health.LastStep(p.Health().Assessment)
-	}
 	parallel.Each(workloadReaders, clusters, func(i int, members []poolInCluster) {
 		notes[i], errs[i] = refineFromCluster(ctx, reader, management, members)
 	})
-
-	// A pool's next steps (Next) are a copy of its advice, which may have changed.
-	for _, p := range explained.clusterAPIPools {
-		if advice := p.Health().Assessment.Advice; p.Next != nil && len(advice) > 0 {
-			p.Next = slices.Clone(advice)
-		}
-	}
-	// A NodePool's next steps must not keep a deletion that its Nodes have shown to be wrong.
-	for i, p := range explained.nodePools {
-		if lastSteps[i] != health.LastStep(p.Health().Assessment) {
-			p.Next = slices.DeleteFunc(p.Next, func(step string) bool { return step == lastSteps[i] })
-		}
-	}
 	if err := cmp.Or(errs...); err != nil {
 		return nil, err
 	}
@@ -78,30 +67,31 @@ func poolsToRefine(explained explanation) []poolInCluster {
 		if p.HostedCluster != nil {
 			id.InfraID = p.HostedCluster.Find("spec", "infraID").Text()
 		}
-		members = append(members, poolInCluster{id, p.Health()})
+		members = append(members, poolInCluster{id, p})
 	}
 	for _, p := range explained.clusterAPIPools {
-		members = append(members, poolInCluster{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p.Health()})
+		members = append(members, poolInCluster{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p})
 	}
 	return lists.Filter(members, poolInCluster.canBeRefined)
 }
 
 func (m poolInCluster) canBeRefined() bool {
-	if m.report.Pool == nil || m.cluster.Name == "" {
+	report := m.pool.Health()
+	if report.Pool == nil || m.cluster.Name == "" {
 		return false
 	}
 
-	cause, _ := m.report.Assessment.Cause()
+	cause, _ := report.Assessment.Cause()
 	isOnlyManifest := cause.Reason == health.Manifest // Without a status, there is nothing to refine.
-	mayHaveMixedNodes := len(health.RevertNotes(m.report.Assessment)) > 0
-	return mayHaveMixedNodes || m.report.Assessment.Health != health.Healthy && !isOnlyManifest
+	mayHaveMixedNodes := len(health.RevertNotes(report.Assessment)) > 0
+	return mayHaveMixedNodes || report.Assessment.Health != health.Healthy && !isOnlyManifest
 }
 
 // refineFromCluster reads one workload cluster, and refines the causes of its pools. It returns a note
 // for each thing that could not be read.
 func refineFromCluster(ctx context.Context, reader *workload.Reader, management *source.Cluster, members []poolInCluster) ([]model.NotEvaluated, error) {
 	id := members[0].cluster
-	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.NeedsWorkloadCluster(m.report.Assessment) })
+	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.NeedsWorkloadCluster(m.pool.Health().Assessment) })
 	if !wanted && !reader.Selects(id) {
 		return nil, nil // No cause needs it, and --workload does not cover it.
 	}
@@ -119,12 +109,12 @@ func refineFromCluster(ctx context.Context, reader *workload.Reader, management 
 		return nil, fmt.Errorf("workload cluster %s: %w", id, err)
 	}
 
-	cluster.DrainRules = liveDrainRules(ctx, management, health.MachineNamespace(members[0].report))
+	cluster.DrainRules = liveDrainRules(ctx, management, health.MachineNamespace(members[0].pool.Health()))
 
 	var notes []model.NotEvaluated
 	seen := map[workloadcluster.UnavailableError]bool{}
 	for _, m := range members {
-		if unavailable := health.Refine(m.report, cluster, pods.Find); unavailable != nil && !seen[*unavailable] {
+		if unavailable := m.pool.Refine(cluster, pods.Find); unavailable != nil && !seen[*unavailable] {
 			seen[*unavailable] = true
 			notes = append(notes, unreadWorkloadNote(id, *unavailable))
 		}

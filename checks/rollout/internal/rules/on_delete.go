@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var onDelete = Rule{Meta: model.Meta{
@@ -19,6 +20,10 @@ var onDelete = Rule{Meta: model.Meta{
 		return
 	}
 	f := p.Finding(p.Entry(), "the machines of "+p.Title()+" would keep their old configuration until you delete them, because the pool has the strategy OnDelete")
+	if !p.InTopology() && poolspec.HasMembers(p.Object) { // The rule's own fix is for workers.
+		f = withAdvice(f, "etcd may not be able to spare a member, so replace the machines one at a time by your provider's procedure, "+
+			"or change the strategy to RollingUpdate, which replaces them all")
+	}
 	out.Report(f)
 })}
 

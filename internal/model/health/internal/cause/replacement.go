@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -14,39 +13,13 @@ import (
 //	10:00  An edit gives a control plane an image that does not exist. Its new Machine gets no instance.
 //	10:30  The user corrects the image. The controller first waits for that Machine, without end.
 type Replacement struct {
-	Decision ReplacementDecision
-	// Failed has the overdue step of each Machine to delete. A control plane gets at most one.
+	Decision Decision
+	// Failed has the overdue step of each Machine to delete. It has at most one member of a control plane.
 	Failed steps.UnmetList
 }
 
-// ReplacementDecision says whether failed Machines can be deleted.
-type ReplacementDecision int
-
-// The decisions, in rising order of precedence among the Machines of one pool. Only the last two allow a command.
-const (
-	// NothingToReplace means that no Machine has failed, that a controller replaces it, or that something else
-	// must be repaired first.
-	NothingToReplace ReplacementDecision = iota
-	// EtcdNeedsMember is a member whose loss costs etcd its quorum or its only copy.
-	EtcdNeedsMember
-	// EtcdMayNeedMember is a member for which the input cannot tell.
-	EtcdMayNeedMember
-	// MayBePartition means that no Node of the pool works, so the hosts may be fine.
-	MayBePartition
-	// ExemptFromRemediation is a Machine that somebody has marked, for example while its host is being repaired.
-	ExemptFromRemediation
-	// MachineIsPaused is a Machine whose status is stale, and whose deletion would not proceed.
-	MachineIsPaused
-	// SkewBlocksReplacement is a worker whose pool cannot add a Machine at its version.
-	SkewBlocksReplacement
-	// DeleteNow is an outdated Machine without a Node, which no edit of the pool reaches.
-	DeleteNow
-	// DeleteUnlessItRecovers is any other Machine. Whether its provider tries again depends on the release.
-	DeleteUnlessItRecovers
-)
-
-// DecideReplacement is the only place that decides whether to advise deleting a Machine without a working Node.
-// A wrong deletion is far worse than missing advice, so each doubt leaves out the command.
+// DecideReplacement finds the Machines that have lacked a working Node beyond their limit, and that no controller
+// replaces. DecideDeletion says what the user can do about them.
 func DecideReplacement(analysis Analysis, diagnosis Diagnosis) Replacement {
 	failed := failedMachines(analysis, diagnosis)
 	if len(failed) == 0 || !mayReplaceMachines(analysis, diagnosis) {
@@ -54,15 +27,13 @@ func DecideReplacement(analysis Analysis, diagnosis Diagnosis) Replacement {
 	}
 
 	t := analysis.Tree
-	if t.IsControlPlane() {
-		failed = failed[:1]
+	if members := lists.Filter(failed, func(unmet steps.Unmet) bool { return t.IsMember(unmet.Object) }); len(members) > 0 {
+		failed = steps.UnmetList{firstMemberToReplace(members)}
 	}
 
-	// These two facts are about the whole pool, which may have hundreds of failed Machines.
-	allNodesAreDown, skewBlocksMachines := t.AllNodesAreDown(), t.Preflight().FailingCheck() != ""
 	var r Replacement
 	for _, unmet := range failed {
-		switch decision := decideForMachine(t, unmet.Object, allNodesAreDown, skewBlocksMachines); {
+		switch decision := DecideDeletion(t, unmet.Object); {
 		case decision > r.Decision: // A Machine that may be deleted goes before one that may not.
 			r = Replacement{Decision: decision, Failed: steps.UnmetList{unmet}}
 		case decision == r.Decision:
@@ -70,36 +41,17 @@ func DecideReplacement(analysis Analysis, diagnosis Diagnosis) Replacement {
 		}
 	}
 
-	if diagnosis.Health == Progressing && r.Decision != DeleteNow {
+	holdsRollout := HasOldError(t, r.Failed[0].Object) && (r.Decision == DeleteNow || r.Decision == EtcdMayNeedMember)
+	if diagnosis.Health == Progressing && !holdsRollout {
 		return Replacement{} // The rollout may still get past an outdated Machine.
 	}
 	return r
 }
 
-func decideForMachine(t *tree.Tree, m *tree.Object, allNodesAreDown, skewBlocksMachines bool) ReplacementDecision {
-	loss := tree.LossIsSafe
-	if t.IsControlPlane() {
-		loss = t.LossOf(m)
-	}
-
-	_, isExempt := m.Annotation(wellknown.SkipRemediationAnnotation)
-	switch {
-	case loss == tree.LossBreaksEtcd:
-		return EtcdNeedsMember
-	case loss == tree.LossUnproven:
-		return EtcdMayNeedMember
-	case allNodesAreDown:
-		return MayBePartition
-	case isExempt:
-		return ExemptFromRemediation
-	case m.PauseAnnotation().Present():
-		return MachineIsPaused
-	case skewBlocksMachines:
-		return SkewBlocksReplacement
-	case t.IsOutdated(m) && !m.HasJoined():
-		return DeleteNow
-	}
-	return DeleteUnlessItRecovers
+// firstMemberToReplace prefers a Machine that has joined. No other member can be removed while etcd lists a dead one.
+func firstMemberToReplace(members steps.UnmetList) steps.Unmet {
+	joined := slices.IndexFunc(members, func(unmet steps.Unmet) bool { return unmet.Object.HasJoined() })
+	return members[max(joined, 0)]
 }
 
 // mayReplaceMachines reports whether the pool's status is current, and its problem lies in its own Machines.
@@ -107,7 +59,8 @@ func mayReplaceMachines(analysis Analysis, diagnosis Diagnosis) bool {
 	t := analysis.Tree
 	switch {
 	case !slices.Contains([]Health{Stuck, Degraded, Progressing}, diagnosis.Health) && !awaitsOnlyDeletions(analysis),
-		t.ProviderReplacesInstances(), t.Paused, t.ClusterPaused(), t.IsUpdatingInPlace(), t.WorkloadClusterIsUnreachable(),
+		t.ProviderReplacesInstances(), t.Paused, t.ClusterPaused(), t.WorkloadClusterIsUnreachable,
+		t.IsUpdatingInPlace && !t.IsNodePool(), // Only HyperShift's upgrader is known to go on after a deletion.
 		diagnosis.ExternalCause != nil:
 		return false
 	case diagnosis.Blamed == nil, diagnosis.Blamed.SpecialCase == steps.VersionSkew:
@@ -130,15 +83,17 @@ func awaitsOnlyDeletions(analysis Analysis) bool {
 // replaces. The blamed Machine comes first.
 func failedMachines(analysis Analysis, diagnosis Diagnosis) steps.UnmetList {
 	overdue := lists.Filter(analysis.Steps.OverdueOrBlocking, func(unmet steps.Unmet) bool {
-		m := unmet.Object
-		isAboutNode := unmet.Step == steps.BootstrapData || unmet.Step == steps.CreateInstance || unmet.Step == steps.JoinNode || unmet.Step == steps.Remediate
-		return unmet.IsOverdue() && isAboutNode && m.IsMachine() && !m.Deleting && m.NodeState() == tree.NodeFailed
+		return unmet.IsOverdue() && LacksWorkingNode(analysis.Tree, unmet)
 	})
+	if len(overdue) == 0 {
+		return nil
+	}
 
+	remediation := findRemediation(analysis.Steps.OverdueOrBlocking)
 	var failed steps.UnmetList
 	for _, ofMachine := range lists.GroupBy(overdue, func(unmet steps.Unmet) *tree.Object { return unmet.Object }) {
 		switch first := ofMachine[0]; {
-		case controllerReplaces(analysis, first):
+		case controllerReplaces(analysis, remediation, first):
 		case diagnosis.Blamed != nil && diagnosis.Blamed.Object == first.Object:
 			failed = slices.Insert(failed, 0, first)
 		default:
@@ -148,14 +103,43 @@ func failedMachines(analysis Analysis, diagnosis Diagnosis) steps.UnmetList {
 	return failed
 }
 
+// LacksWorkingNode reports whether a step is one for which DecideReplacement may name its Machine. That includes a
+// member whose Node has registered without the Machine's provider ID, because etcd is then most at risk.
+func LacksWorkingNode(t *tree.Tree, unmet steps.Unmet) bool {
+	m := unmet.Object
+	isAboutNode := slices.Contains([]steps.Step{steps.BootstrapData, steps.CreateInstance, steps.JoinNode, steps.Remediate}, unmet.Step)
+	if !isAboutNode || !m.IsMachine() || m.Deleting {
+		return false
+	}
+
+	hasUnmatchedNode := unmet.SpecialCase == steps.NodeLacksProviderID || unmet.SpecialCase == steps.NodeHasOtherProviderID
+	return m.NodeState() == tree.NodeFailed || hasUnmatchedNode && t.IsMember(m)
+}
+
+// remediation is what health checks are doing in a pool.
+type remediation struct {
+	// isLooping is true if each new Machine is replaced before it becomes healthy.
+	isLooping bool
+	// underway has the Machines whose remediation is within its limit.
+	underway map[*tree.Object]bool
+}
+
+func findRemediation(reported steps.UnmetList) remediation {
+	found := remediation{underway: map[*tree.Object]bool{}}
+	for _, unmet := range reported {
+		found.isLooping = found.isLooping || unmet.ReportAs == steps.Looping
+		if unmet.Step == steps.Remediate && unmet.State == steps.BlockingWithinLimit {
+			found.underway[unmet.Object] = true
+		}
+	}
+	return found
+}
+
 // controllerReplaces reports whether a rollout or a health check is going to replace the Machine of a step.
-func controllerReplaces(analysis Analysis, failed steps.Unmet) bool {
+func controllerReplaces(analysis Analysis, remediation remediation, failed steps.Unmet) bool {
 	t, m := analysis.Tree, failed.Object
 	isRolledOut := t.Manager == tree.ManagedByMachineSets && t.Strategy == tree.Replace && t.IsOutdated(m)
-	isRemediated := analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool {
-		return unmet.ReportAs == steps.Looping && m.NeverHealthy() || unmet.Object == m && unmet.Step == steps.Remediate && !unmet.IsOverdue()
-	})
-	if isRolledOut || isRemediated {
+	if isRolledOut || remediation.isLooping && m.NeverHealthy() || remediation.underway[m] {
 		return true
 	}
 
@@ -171,12 +155,34 @@ func DiagnoseFailedMachine(analysis Analysis, diagnosis Diagnosis, r Replacement
 	}
 
 	blamed, failed := diagnosis.Blamed, r.Failed[0]
-	sumsUpMachines := blamed.SpecialCase == steps.UnhealthyControlPlane || steps.IsSummary(analysis.Input, *blamed)
 	switch {
 	case blamed.Object == failed.Object && blamed.Step == failed.Step:
 		return diagnosis, true
-	case blamed.Object == failed.Object, sumsUpMachines:
+	case blamed.Object == failed.Object, sumsUpMachines(analysis, *blamed):
 		return explainOldest(analysis, steps.UnmetList{failed}), true
 	}
 	return Diagnosis{}, false
+}
+
+func sumsUpMachines(analysis Analysis, unmet steps.Unmet) bool {
+	return unmet.SpecialCase == steps.UnhealthyControlPlane || steps.IsSummary(analysis.Input, unmet)
+}
+
+// MachineWithOldError returns the Machine whose old error a diagnosis quotes, or nil. See HasOldError. A diagnosis
+// that blames nothing is about the pool as a whole.
+func MachineWithOldError(analysis Analysis, diagnosis Diagnosis) *tree.Object {
+	t, blamed := analysis.Tree, diagnosis.Blamed
+	candidates := t.Machines
+	switch {
+	case blamed == nil:
+	case diagnosis.ExternalCause != nil, blamed.Remedy != "", blamed.Step == steps.Unpause:
+		return nil
+	case !sumsUpMachines(analysis, *blamed):
+		candidates = []*tree.Object{blamed.Object}
+	}
+
+	if i := slices.IndexFunc(candidates, func(m *tree.Object) bool { return HasOldError(t, m) }); i >= 0 {
+		return candidates[i]
+	}
+	return nil
 }

@@ -21,7 +21,7 @@ func observeHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) obser
 
 	thirdPartyHooks := lists.Filter(hooks, func(key string) bool { return !isProviderHook(m, key) })
 	mayHaveThirdPartyHook := len(thirdPartyHooks) > 0 || len(hooks) == 0
-	isControlPlaneMachine := in.Tree.Manager == tree.ManagedByControlPlane
+	isControlPlaneMachine := in.Tree.IsMember(m)
 	switch {
 	case mayHaveThirdPartyHook:
 		times.hasFault = true // This also lists it as a blocker at once.

@@ -40,7 +40,7 @@ func Advice(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
 // adviceForFailure combines the fix for a known error, which may be empty, with the advice for the step.
 func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	failing, rootCause := *diagnosis.Blamed, diagnosis.Chain[0]
-	fix := expandPlaceholders(t, failing, knownErrorOf(diagnosis).Fix)
+	fix := expandPlaceholders(t, failing, fixForKnownError(t, diagnosis))
 	if rootCause.Reason == chain.PoolExhausted {
 		return []string{fix} // an IP pool is full, and no log tells more
 	}
@@ -74,6 +74,20 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 		return append(advice, fix) // a pod or budget is more specific than the kind of error
 	}
 	return slices.Insert(advice, 0, fix)
+}
+
+// fixForKnownError adapts the fix in symptoms.yaml to the pool. It returns "" if the error is not a known one.
+func fixForKnownError(t *tree.Tree, diagnosis cause.Diagnosis) string {
+	known, failing := knownErrorOf(diagnosis), *diagnosis.Blamed
+	namesUserData := func(l chain.Link) bool { return strings.Contains(l.Message, "user-data-"+t.Pool.Name+"-") }
+
+	switch {
+	case known.NamesMissingObject && t.IsNodePool() && slices.ContainsFunc(diagnosis.Chain, namesUserData):
+		return "do not restore the user-data Secret: the HyperShift operator writes the current one itself, and deletes an older one again"
+	case known.Fix != "" && failing.Object.IsMachine() && conditions.LacksEtcdMember(failing.Condition):
+		return known.Fix + deletionClauseIfSafe(t, failing, "; if its configuration is right, delete the Machine so that it is replaced")
+	}
+	return known.Fix
 }
 
 func isExternallyManagedInfrastructure(t *tree.Tree, o *model.Object) bool {

@@ -78,7 +78,6 @@ var specialCaseAdvice = map[steps.SpecialCase]string{
 		"if machines are merely slow, " + raiseStartupPlaceholder,
 	steps.UnhealthyControlPlaneMember: "check that component's pod and the kubelet on the machine's node, and that the management cluster reaches the API server",
 
-	steps.ControlPlaneHook:           "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logsPlaceholder,
 	steps.AwaitsBareMetalHostRelease: stepAdvice[steps.DeleteInstance],
 	steps.DrainOfDeadNode:            "the Node is unhealthy or unreachable, so its pods may never terminate: check the kubelet on " + hostPlaceholder + timeoutHint,
 	steps.OverdueDeletion:            "add the pool's Machines to the input, or run explain against the cluster, to see what blocks the deletion",

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -92,12 +93,12 @@ func instanceIsLost(t *tree.Tree, unmet steps.Unmet) bool {
 	return conditions.NamesLostInstance(unmet.RootCause().Reason) || conditions.NamesLostInstance(unmet.Condition.Reason)
 }
 
-func replaceLostInstance(t *tree.Tree, o *tree.Object) string {
-	replace := "the instance was stopped or deleted at the provider: find out the reason at the provider" + clauseToReplaceMachine(t, o)
+func replaceLostInstance(t *tree.Tree, unmet steps.Unmet) string {
+	replace := "the instance was stopped or deleted at the provider: find out the reason at the provider" + clauseToReplaceMachine(t, unmet)
 
-	switch checks := t.HealthChecksOf(o); {
-	case t.IsControlPlane() && t.LossOf(o) != tree.LossIsSafe:
-		return replace // A health check would not replace it either.
+	switch checks := t.HealthChecksOf(unmet.Object); {
+	case !cause.DecideDeletion(t, unmet.Object).AllowsDeletion():
+		return replace // A health check would delete the Machine too.
 	case len(checks) > 0:
 		return replace + "; " + kindAndName(checks[0].Object) + " has not replaced the Machine"
 	case t.IsNodePool():

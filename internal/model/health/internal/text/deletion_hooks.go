@@ -17,7 +17,11 @@ func AdviceToRemoveHooks(t *tree.Tree, blamed *steps.Unmet) string {
 
 	m := blamed.Object
 	removals := lists.Map(blamed.ThirdPartyHooks, func(key string) string { return key + "-" })
+	guide := guideForWorkers()
+	if t.IsMember(m) {
+		guide = ""
+	}
 	return "only if the hook's work is done or not needed, remove its annotation from the pool's template, if it is there, and from the Machine" +
-		guideForWorkers() + "; in the management cluster: " +
+		guide + "; in the management cluster: " +
 		shell.Command("kubectl annotate machine.cluster.x-k8s.io %s -n %s", m.Name, m.Namespace) + shell.Suffix(removals) + model.ContextFlag(t.Pool.Object)
 }

@@ -22,6 +22,9 @@ func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
 
 	_, inTopology := cmp.Or(check, t.Pool).Label(wellknown.TopologyOwnedLabel)
 	switch {
+	case t.IsNodePool() && t.Pool.Condition("ReachedIgnitionEndpoint").False():
+		return raise + " with the NodePool's annotation " + startupAnnotation +
+			", and also in the MachineHealthCheck itself, which the operator does not update while ReachedIgnitionEndpoint is False"
 	case t.IsNodePool():
 		return raise + " with the NodePool's annotation " + startupAnnotation
 	case inTopology:

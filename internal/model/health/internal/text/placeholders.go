@@ -33,7 +33,7 @@ const (
 	nodePlaceholder = placeholderMark + "{node}"
 	// timeoutHint says whether and how to limit a step of a deletion.
 	timeoutHint = placeholderMark + "{timeout}"
-	// deletionCaution names the Machine, and what to make sure of before deleting it.
+	// deletionCaution says what to make sure of before deleting the Machine.
 	deletionCaution = placeholderMark + "{deletion caution}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
 	raiseStartupPlaceholder = placeholderMark + "{raise startup}"
@@ -64,12 +64,13 @@ func expandPlaceholders(t *tree.Tree, unmet steps.Unmet, advice string) string {
 }
 
 func cautionBeforeDeleting(t *tree.Tree, o *tree.Object) string {
+	if t.IsMember(o) {
+		return "; first make sure that etcd has a backup"
+	}
+
 	machine := "the Machine"
 	if o.IsMachine() {
 		machine = "Machine " + o.Namespace + "/" + o.Name
-	}
-	if t.IsControlPlane() {
-		return "; first make sure that etcd, if it has data, has a backup and keeps its quorum without " + machine
 	}
 	return "; first make sure that " + machine + " holds no data that you need"
 }
@@ -116,9 +117,24 @@ func hostOf(o *tree.Object) string {
 	return "host " + chain.Sanitize(strings.Join(names, " at "))
 }
 
+// timeoutFieldOfMachine returns the path of a deletion timeout in the pool's Machines.
+func timeoutFieldOfMachine(t *tree.Tree, field string) string {
+	inV1beta1, inV1beta2 := "spec."+field, "spec.deletion."+field+"Seconds"
+	switch {
+	case len(t.Machines) == 0:
+		return inV1beta2 + ", or " + inV1beta1 + " in v1beta1,"
+	case t.Machines[0].Version() == "v1beta2":
+		return inV1beta2
+	}
+	return inV1beta1
+}
+
 // timeoutField returns the path at which the user sets a deletion timeout for this pool.
 func timeoutField(t *tree.Tree, field string) string {
-	if t.IsNodePool() {
+	switch {
+	case t.Pool.Deleting:
+		return timeoutFieldOfMachine(t, field) + " on each Machine (a pool that is being deleted does not pass it on)"
+	case t.IsNodePool():
 		return "spec." + field
 	}
 

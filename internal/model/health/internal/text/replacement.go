@@ -2,6 +2,7 @@ package text
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
@@ -12,44 +13,82 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
+// This file words all advice to delete a failed Machine. cause.DecideDeletion decides.
+
 // maxDeletedMachines keeps the command on a line or two. The next report names the others.
 const maxDeletedMachines = 5
 
 // AdviceToReplace returns the sentence with which the advice for failed Machines ends, or "" if there are none.
 func AdviceToReplace(t *tree.Tree, r cause.Replacement) string {
-	if r.Decision == cause.NothingToReplace {
+	switch {
+	case r.Decision == cause.NothingToReplace:
 		return ""
+	case r.Decision.AllowsDeletion():
+		return adviceToDelete(t, r)
 	}
 
-	first := r.Failed[0].Object
-	machine := kindAndName(first.Object)
+	first := r.Failed[0]
 	switch r.Decision {
 	case cause.EtcdNeedsMember:
-		return "do not delete " + machine + ", because etcd cannot spare it: bring its Node back, or, if its host is lost for good, restore etcd from a backup"
+		return WhyNotToDelete(t, first.Object, r.Decision) + ": bring its Node back, or, if its host is lost for good, restore etcd from a backup"
 	case cause.EtcdMayNeedMember:
-		return "no controller replaces " + machine + ", and the input does not show that etcd can spare it; before you delete it, " +
-			"check with etcdctl member list that the other members are healthy and keep the quorum, or make sure that etcd has no data yet"
+		return stepsForMember(t, first)
+	case cause.UpdateIsInPlace:
+		return stepsDuringUpdateInPlace(first.Object)
+	default:
+		return WhyNotToDelete(t, first.Object, r.Decision)
+	}
+}
+
+// WhyNotToDelete words a decision against a deletion. o is the Machine, or the object that reports it.
+func WhyNotToDelete(t *tree.Tree, o *tree.Object, decision cause.Decision) string {
+	machine := "the Machine"
+	if o.IsMachine() {
+		machine = kindAndName(o.Object)
+	}
+
+	switch decision {
+	case cause.EtcdNeedsMember:
+		return "do not delete " + machine + ", because etcd cannot spare it"
+	case cause.ClusterIsUnreachable:
+		return "delete no Machine while the workload cluster is unreachable"
+	case cause.PoolIsPaused:
+		return "delete no Machine during the pause"
 	case cause.MayBePartition:
-		return "no Node of the pool works, which suggests a common cause such as a network partition, so the hosts may be fine; " +
-			"delete a Machine only if its host is down for good" + cautionBeforeDeleting(t, t.Pool)
+		const partition = "no Node of the pool works, which suggests a common cause such as a network partition, so the hosts may be fine; "
+		if t.IsMember(o) || t.IsUpdatingInPlace {
+			return partition + "delete no Machine until a Node works again"
+		}
+		return partition + "delete a Machine only if its host is down for good" + cautionBeforeDeleting(t, t.Pool)
 	case cause.ExemptFromRemediation:
-		return machine + " has the annotation " + wellknown.SkipRemediationAnnotation + ", so find out why before you have it replaced"
+		return kindAndName(o.Object) + " has the annotation " + wellknown.SkipRemediationAnnotation + ", so find out why before you have it replaced"
 	case cause.MachineIsPaused:
-		return machine + " has the annotation " + wellknown.PausedAnnotation + ", so its status may be out of date; remove the annotation once the reason for the pause is over"
+		return kindAndName(o.Object) + " has the annotation " + wellknown.PausedAnnotation + ", so its status may be out of date; remove the annotation once the reason for the pause is over"
+	case cause.UpdateIsInPlace:
+		return "have " + machine + " replaced only after the update in place"
 	case cause.SkewBlocksReplacement:
 		return "deleting " + machine + " does not help, because Cluster API's preflight check " + t.Preflight().FailingCheck() +
 			" would block its replacement: " + fitVersions(t)
 	default:
-		return adviceToDelete(t, r)
+		return "do not delete " + machine + ", because the input does not show that etcd can spare it"
 	}
+}
+
+// stepsDuringUpdateInPlace has no command, because the deletion has a price and may have to wait. A Node's daemon
+// sees a corrected payload only when the kubelet has refreshed its volume.
+func stepsDuringUpdateInPlace(m *tree.Object) string {
+	machine := kindAndName(m.Object)
+	if !m.HasJoined() {
+		return "if " + machine + " does not recover once the cause is gone, have it replaced after the update in place"
+	}
+	return "if the update broke the host, first correct the update and wait five minutes, or the next Node gets the broken payload too; " +
+		"if the host does not come back, delete " + machine + ", which gives up its local data, and lets HyperShift drain the next Node before a replacement joins"
 }
 
 func adviceToDelete(t *tree.Tree, r cause.Replacement) string {
 	first := r.Failed[0].Object
 	others := lists.FilterMap(r.Failed[1:], func(unmet steps.Unmet) (string, bool) { return unmet.Object.Name, IsShellSafeName(unmet.Object.Name) })
 	others = others[:min(len(others), maxDeletedMachines-1)]
-	command := shell.Command("kubectl delete machine.cluster.x-k8s.io %s", first.Name) + shell.Suffix(others) +
-		shell.Command(" -n %s", first.Namespace) + model.ContextFlag(t.Pool.Object)
 
 	var advice string
 	switch {
@@ -58,7 +97,7 @@ func adviceToDelete(t *tree.Tree, r cause.Replacement) string {
 	case len(others) > 0:
 		advice = "if the failed Machines do not recover once the cause is gone, delete them so that they are replaced; first make sure that they hold no data that you need"
 	case r.Decision == cause.DeleteNow:
-		advice = "the pool's edit does not reach " + kindAndName(first.Object) + ", so delete it" + cautionBeforeDeleting(t, t.Pool)
+		advice = editDoesNotReach(first) + ", so delete it" + cautionBeforeDeleting(t, t.Pool)
 	default:
 		advice = "if " + kindAndName(first.Object) + " does not recover once the cause is gone, delete it so that it is replaced" + cautionBeforeDeleting(t, t.Pool)
 	}
@@ -66,33 +105,51 @@ func adviceToDelete(t *tree.Tree, r cause.Replacement) string {
 	if named := 1 + len(others); named < len(r.Failed) {
 		advice += fmt.Sprintf("; this deletes %d of the %d, and explain then names the next", named, len(r.Failed))
 	}
-	return advice + "; in the management cluster: " + command
+
+	// kubectl waits until the Machines are gone, which a drain or a hook can prevent.
+	return advice + "; run explain again if the command does not return; in the management cluster: " +
+		shell.Command("kubectl delete machine.cluster.x-k8s.io %s", first.Name) + shell.Suffix(others) +
+		shell.Command(" -n %s", first.Namespace) + model.ContextFlag(t.Pool.Object)
 }
 
-// adviceForOutdatedMember is for a user who has corrected the spec before the limit of the failed Machine has passed.
-// The control plane is then already Stuck. It returns "" if no such Machine exists.
-func adviceForOutdatedMember(t *tree.Tree) string {
-	for _, m := range t.Machines {
-		if t.IsOutdated(m) && !m.HasJoined() && !m.Deleting && !t.WorkloadClusterIsUnreachable() {
-			return "the controller waits for " + kindAndName(m.Object) + ", which has no Node, and which the pool's edit does not reach; " +
-				"if it still has none at the end of its time limit, explain says whether you can have it replaced"
-		}
+func editDoesNotReach(m *tree.Object) string {
+	return "the pool's edit does not reach " + kindAndName(m.Object)
+}
+
+// AdviceAfterCorrection is for a user who has corrected the spec, while the last step is not about the Machine with
+// the old error. Usually, that Machine is still within its limit.
+func AdviceAfterCorrection(analysis cause.Analysis, m *tree.Object) string {
+	advice := editDoesNotReach(m) + ", which has no Node"
+	if analysis.Tree.IsControlPlane() {
+		advice += ", and the controller waits for it"
 	}
-	return ""
+	if analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool { return unmet.Object == m && unmet.IsOverdue() }) {
+		return advice
+	}
+	return advice + "; if it still has none at the end of its time limit, explain says whether you can have it replaced"
 }
 
-// AdviceBeforeReplacing returns the advice for the pool's cause, without what the replacement makes untrue.
+// AdviceBeforeReplacing returns the advice for the pool's cause, without what the replacement or a correction of the
+// spec makes untrue.
 func AdviceBeforeReplacing(analysis cause.Analysis, diagnosis cause.Diagnosis, r cause.Replacement) []string {
-	own, isCause := cause.DiagnoseFailedMachine(analysis, diagnosis, r)
-	switch {
-	case !isCause:
-		return Advice(analysis, diagnosis)
-	case r.Decision == cause.DeleteNow:
-		return nil // The user has already changed the spec, so the Machine's error is out of date.
-	case own.Blamed.Step == steps.Remediate:
-		return nil // Its advice is to wait for the health check.
+	if own, isCause := cause.DiagnoseFailedMachine(analysis, diagnosis, r); isCause {
+		if own.Blamed.Step == steps.Remediate {
+			return nil // Its advice is to wait for the health check.
+		}
+		diagnosis = own
 	}
-	return Advice(analysis, own)
+	if diagnosis.Blamed == nil {
+		return Advice(analysis, diagnosis)
+	}
+
+	switch m := cause.MachineWithOldError(analysis, diagnosis); {
+	case m == nil:
+		return Advice(analysis, diagnosis)
+	case slices.ContainsFunc(r.Failed, func(unmet steps.Unmet) bool { return unmet.Object == m }):
+		return nil // The last step is all that is left to do.
+	default:
+		return []string{AdviceAfterCorrection(analysis, m)}
+	}
 }
 
 // SummarizeCauseWith is SummarizeCause for a pool that may have a failed Machine, which the sentence then names.
@@ -109,26 +166,22 @@ func SummarizeCauseWith(analysis cause.Analysis, diagnosis cause.Diagnosis, r ca
 	return summary
 }
 
-// clauseToReplaceMachine continues the advice for a failure that no controller repairs. It is empty for a Machine
-// without a working Node, because DecideReplacement decides whether that one may be deleted.
-func clauseToReplaceMachine(t *tree.Tree, o *tree.Object) string {
-	switch {
-	case !o.IsMachine():
-		return deletionClauseIfSafe(t, ", then delete the instance's Machine so that it is replaced")
-	case o.NodeState() == tree.NodeFailed && !t.ProviderReplacesInstances():
-		return ""
+// clauseToReplaceMachine continues the advice for a failure that no controller repairs.
+func clauseToReplaceMachine(t *tree.Tree, unmet steps.Unmet) string {
+	if !unmet.Object.IsMachine() {
+		return deletionClauseIfSafe(t, unmet, ", then delete the instance's Machine so that it is replaced")
 	}
-	return deletionClauseIfSafe(t, ", then delete the Machine so that it is replaced")
+	return deletionClauseIfSafe(t, unmet, ", then delete the Machine so that it is replaced")
 }
 
 // deletionClauseIfSafe returns a clause that advises a deletion, with its caution, or else why the Machine must stay.
-// If the only member of a control plane stops, nothing reports that its Node is down, so it may even seem healthy.
-func deletionClauseIfSafe(t *tree.Tree, deletion string) string {
-	switch {
-	case t.IsControlPlane() && len(t.Machines) == 1 && t.LossOf(t.Machines[0]) == tree.LossBreaksEtcd:
-		return "; do not delete the Machine, because it has the only copy of etcd"
-	case t.WorkloadClusterIsUnreachable():
-		return "; delete no Machine while the workload cluster is unreachable"
+// It is empty for a Machine without a working Node, which is left to the last step.
+func deletionClauseIfSafe(t *tree.Tree, unmet steps.Unmet, deletion string) string {
+	if cause.LacksWorkingNode(t, unmet) && !t.ProviderReplacesInstances() {
+		return ""
+	}
+	if decision := cause.DecideDeletion(t, unmet.Object); !decision.AllowsDeletion() {
+		return "; " + WhyNotToDelete(t, unmet.Object, decision)
 	}
 	return deletion + deletionCaution
 }

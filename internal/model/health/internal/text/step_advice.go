@@ -37,9 +37,9 @@ func AdviceTemplate(t *tree.Tree, unmet steps.Unmet) string {
 		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: " +
 			shell.Command("kubectl get agents -A --show-labels") + model.ContextFlag(t.Pool.Object)
 	case instanceIsLost(t, unmet):
-		return replaceLostInstance(t, unmet.Object)
+		return replaceLostInstance(t, unmet)
 	case unmet.IsTerminalFailure && unmet.Object.IsMachine(), neverRetried(t, unmet):
-		return "the failure is terminal: fix the cause" + clauseToReplaceMachine(t, unmet.Object)
+		return "the failure is terminal: fix the cause" + clauseToReplaceMachine(t, unmet)
 	case unmet.IsTerminalFailure:
 		return "the failure is terminal: fix the cause, then check the controller's logs" + logsPlaceholder
 	case unmet.Step == steps.CreateInstance && NamesQuota(unmet.RootCause().Message):
@@ -73,12 +73,12 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 		return specialCaseAdvice[steps.NodeNeverJoined] + ". If the kubelet's certificate request is pending, read the log of the Deployment machine-approver " +
 			"in the namespace of the hosted control plane; to list the requests, run in the hosted cluster: kubectl get csr"
 	case unmet.SpecialCase == steps.HealthyMachineWithOldFailure:
-		return "the Machine's Node is healthy, but the failure is terminal and is never cleared" + deletionClauseIfSafe(t, ": delete the Machine so that it is replaced")
+		return "the Machine's Node is healthy, but the failure is terminal and is never cleared" + deletionClauseIfSafe(t, unmet, ": delete the Machine so that it is replaced")
 	case unmet.SpecialCase == steps.NodeHasOtherProviderID:
 		return "make the cloud controller manager, or the kubelet's --provider-id, give Nodes the ID in the Machine's format" +
-			deletionClauseIfSafe(t, "; then delete the Machine, because the ID of an existing Node cannot change")
-	case unmet.SpecialCase == steps.UnhealthyControlPlane && adviceForOutdatedMember(t) != "":
-		return adviceForOutdatedMember(t)
+			deletionClauseIfSafe(t, unmet, "; then delete the Machine, because the ID of an existing Node cannot change")
+	case unmet.SpecialCase == steps.ControlPlaneHook:
+		return adviceForControlPlaneHook(t, unmet.Object)
 	case unmet.SpecialCase == steps.VersionSkew:
 		return "no machine is added until the pool's version fits the control plane's: " + fitVersions(t)
 	case unmet.SpecialCase == steps.InPlaceStall:

@@ -26,6 +26,8 @@ type KnownError struct {
 	Steps []string `json:"steps"`
 	// OnlyCreation marks an error that cannot block a deletion, even if a deleted object reports it.
 	OnlyCreation bool `json:"onlyCreation"`
+	// NamesMissingObject marks an error whose fix is to create the object that the message names.
+	NamesMissingObject bool `json:"namesMissingObject"`
 
 	Meaning string `json:"means"`
 	// Fix may have the placeholders of placeholders.go, such as {cluster}, unless the entry applies to pods.

@@ -1,4 +1,5 @@
 # Kinds of error, with what they mean and what to do. symptoms.go documents the keys.
+# No fix may advise deleting a Machine, which only cause.DecideDeletion can allow.
 # The first match wins. Errors wrap each other, so what names the failing part goes before transport errors.
 
 - phrases: [failed calling webhook, conversion webhook for]
@@ -17,7 +18,7 @@
   fix: compare etcdctl member list with the Machines, and keep the member of a Machine that only lacks its Node; back up etcd, then remove a member whose host is gone (etcdctl member remove) and its Node
 - phrases: [have an etcd member for node, missing etcd member]
   means: a machine is not a member of etcd
-  fix: check etcd's flags and its log on that machine; if its configuration is right and the other members are healthy, delete the Machine so that it is replaced
+  fix: check etcd's flags and its log on that machine
 - phrases: [database space exceeded]
   codes: [NOSPACE]
   means: the database of etcd is full
@@ -119,6 +120,7 @@
 
 # Waits that name what is missing
 - phrases: [failed to resolve file source, secret not found]
+  namesMissingObject: true
   means: a Secret that it needs is missing
   fix: create the Secret and key that the message names, or correct the reference
 - phrases: [template does not exist, template do not exist]
@@ -145,5 +147,6 @@
   fix: read the logs of containerd or CRI-O on the host, and check its configuration
 - phrases: ['" not found']
   steps: ["", ApplyClass, OperatorPass, ClusterInfrastructure, CreateMachine, BootstrapData, CreateInstance, DeleteInstance] # "" is a pod
+  namesMissingObject: true
   means: something that it refers to is missing
   fix: create or restore what the message names, or correct the reference

@@ -48,6 +48,9 @@ func Build(in Input) *Tree {
 	t.PoolLevelObjects = t.poolLevelObjects()
 	t.WantsNoMachines = t.wantsNoMachines()
 	t.Availability = t.availability()
+	t.AllNodesAreDown = t.allNodesAreDown()
+	t.WorkloadClusterIsUnreachable = t.workloadClusterIsUnreachable()
+	t.IsUpdatingInPlace = t.isUpdatingInPlace()
 	return t
 }
 

@@ -55,9 +55,7 @@ func (t *Tree) NeverInitialized() bool {
 	return t.IsControlPlane() && reportsIt && !t.EverInitialized()
 }
 
-// WorkloadClusterIsUnreachable reports whether Cluster API has lost its connection, so that the state of every Node
-// is stale.
-func (t *Tree) WorkloadClusterIsUnreachable() bool {
+func (t *Tree) workloadClusterIsUnreachable() bool {
 	if t.NeverInitialized() {
 		return false // There is nothing to connect to yet.
 	}

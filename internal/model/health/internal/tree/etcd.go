@@ -1,12 +1,14 @@
 package tree
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// MemberLoss says what the input shows about deleting a Machine of a control plane.
+// MemberLoss says what the input shows about the effect on etcd of deleting a Machine.
 type MemberLoss int
 
 // The answers.
@@ -19,57 +21,69 @@ const (
 	LossBreaksEtcd
 )
 
-// LossOf decides whether a control plane can spare a Machine that has no working Node.
-//
-// The controller is no safeguard. KubeadmControlPlane's reconcilePreTerminateHook lets its last Machine go
-// unchecked, and also one whose member it cannot find. A Machine without a nodeRef can still be a voting member, if
-// its Node lacks the provider ID or a restore has lost its status.
-func (t *Tree) LossOf(member *Object) MemberLoss {
-	if replicas, _ := t.Pool.Find("status", "replicas").Int(); replicas != len(t.Machines) {
+// minReplicasToSpareOne keeps a command that is run late from deleting the only member. With one replica, a
+// failed Machine may join after the report, and replace the old member.
+const minReplicasToSpareOne = 3
+
+// IsMember reports whether a Machine belongs to a control plane. Any other object stands for the pool's Machines.
+func (t *Tree) IsMember(o *Object) bool {
+	return t.IsControlPlane() || poolspec.HasMembers(t.Pool.Object) || o.IsMachine() && poolspec.HasMemberLabel(o.Value)
+}
+
+// LossOf decides whether etcd can spare a Machine. Any other object stands for one of the pool's Machines.
+func (t *Tree) LossOf(o *Object) MemberLoss {
+	if !t.IsMember(o) {
+		return LossIsSafe
+	}
+
+	// The members in a MachineDeployment may be only some of etcd's.
+	replicas, _ := t.Pool.Find("status", "replicas").Int()
+	if !o.IsMachine() || !t.IsControlPlane() || replicas != len(t.Machines) {
 		return LossUnproven
 	}
 
-	others := lists.Filter(t.Machines, func(m *Object) bool { return m != member })
-	othersAreHealthy := len(lists.Filter(others, t.isHealthyMember)) == len(others)
+	others := lists.Filter(t.Machines, func(m *Object) bool { return m != o })
 	switch {
-	case len(others) >= 3 && othersAreHealthy,
-		len(others) == 2 && othersAreHealthy && !t.mayBeFourthMember(member),
-		len(others) == 1 && othersAreHealthy && !member.HasJoined() && t.reportsEtcdQuorum(),
-		len(others) == 0 && !member.HasJoined() && ProviderID(member.Object) == "" && t.NeverInitialized():
+	case t.provesSpare(o, others):
 		return LossIsSafe
-	case t.etcdDependsOn(member, others):
+	case t.etcdDependsOn(o, others):
 		return LossBreaksEtcd
 	}
 	return LossUnproven
 }
 
-// isHealthyMember does not rely on Ready, which ignores etcd in v1beta1 and for some providers.
+// provesSpare is an allow-list, because the controller is no safeguard: its reconcilePreTerminateHook lets the last
+// Machine go unchecked, and also one whose member it cannot find.
+//
+// Only kubeadm's provider qualifies. RKE2's sets EtcdMemberHealthy without asking etcd, and after a user's deletion,
+// that of k3s ends the host before it removes the member.
+func (t *Tree) provesSpare(member *Object, others []*Object) bool {
+	wanted, _ := t.Pool.Find("spec", "replicas").Int()
+	generation, _ := t.Pool.Find("metadata", "generation").Int()
+	observed, _ := t.Pool.Find("status", "observedGeneration").Int()
+	othersAreHealthy := !slices.ContainsFunc(others, func(m *Object) bool { return !t.isHealthyMember(m) })
+
+	// A Machine without a nodeRef can still vote, if its Node lacks the provider ID or a restore has lost its status.
+	mayVoteUnseen := !member.HasNode() && (t.Pool.Condition("EtcdClusterHealthy").False() || member.Node != nil)
+
+	return t.Pool.Kind == "KubeadmControlPlane" &&
+		wanted >= minReplicasToSpareOne &&
+		observed >= generation &&
+		len(others) >= minReplicasToSpareOne-1 && othersAreHealthy &&
+		!mayVoteUnseen
+}
+
+// isHealthyMember does not rely on Ready, which ignores etcd in v1beta1. EtcdMemberHealthy alone only says that etcd
+// lists the member, and stays True after a crash.
 func (t *Tree) isHealthyMember(m *Object) bool {
-	hasHealthyEtcd := m.Condition("EtcdMemberHealthy").True() || hasExternalEtcd(t.Pool.Object)
-	return m.NodeState() == NodeReady && !m.Deleting && hasHealthyEtcd
-}
-
-// mayBeFourthMember reports whether a Machine without a nodeRef may have joined an etcd that also lists a member
-// without a Machine. The controller would remove neither, and two of four members are no quorum.
-func (t *Tree) mayBeFourthMember(m *Object) bool {
-	return !m.HasJoined() && ProviderID(m.Object) != "" && t.Pool.Condition("EtcdClusterHealthy").False() && !t.reportsEtcdQuorum()
-}
-
-// reportsEtcdQuorum reads the v1beta2 condition Available of a KubeadmControlPlane, which counts the voting members
-// that etcd itself lists. If a second member has joined etcd and has no Node, the condition is False. The v1beta1
-// condition of that name only says that the API server has answered once.
-func (t *Tree) reportsEtcdQuorum() bool {
-	status := t.Pool.Find("status")
-	if t.Pool.Version() != "v1beta2" {
-		status = status.Find("v1beta2")
-	}
-	return t.Pool.Kind == "KubeadmControlPlane" && conditions.Read(status.Find("conditions")).Get("Available").True()
+	hasHealthyEtcd := m.Condition("EtcdMemberHealthy").True() && m.Condition("EtcdPodHealthy").True()
+	return m.NodeState() == NodeReady && !m.Deleting && (hasHealthyEtcd || t.HasExternalEtcd())
 }
 
 // etcdDependsOn reports whether the other members with a working Node are no majority.
 func (t *Tree) etcdDependsOn(member *Object, others []*Object) bool {
 	switch {
-	case hasExternalEtcd(t.Pool.Object):
+	case t.HasExternalEtcd():
 		return false
 	case len(others) == 0:
 		return t.EverInitialized()
@@ -79,6 +93,9 @@ func (t *Tree) etcdDependsOn(member *Object, others []*Object) bool {
 	mayWork := lists.Filter(joined, func(m *Object) bool { return m.NodeState() != NodeFailed })
 	return member.HasJoined() && 2*len(mayWork) <= len(joined)+1
 }
+
+// HasExternalEtcd reports whether the pool is a control plane of kubeadm whose hosts run no etcd.
+func (t *Tree) HasExternalEtcd() bool { return hasExternalEtcd(t.Pool.Object) }
 
 func hasExternalEtcd(controlPlane *model.Object) bool {
 	return controlPlane.Find("spec", "kubeadmConfigSpec", "clusterConfiguration", "etcd", "external").Exists()

@@ -39,8 +39,7 @@ func (o *Object) NodeState() NodeState {
 	return NodeUndecided
 }
 
-// AllNodesAreDown reports whether at least two Machines have joined, and none of them has a working Node.
-func (t *Tree) AllNodesAreDown() bool {
+func (t *Tree) allNodesAreDown() bool {
 	joined := lists.Filter(t.Machines, (*Object).HasJoined)
 	mayWork := func(m *Object) bool {
 		return m.NodeState() == NodeReady || m.Condition("NodeReady", "NodeHealthy").Type == ""

@@ -36,8 +36,7 @@ func (t *Tree) IsRollingOut() bool { return t.Work == Rollout }
 // IsOutdated reports whether a rollout has yet to replace or update a Machine.
 func (t *Tree) IsOutdated(m *Object) bool { return t.IsRollingOut() && !m.UpToDate }
 
-// IsUpdatingInPlace reports whether HyperShift or an extension of Cluster API is updating machines in place.
-func (t *Tree) IsUpdatingInPlace() bool {
+func (t *Tree) isUpdatingInPlace() bool {
 	isUpdating := func(m *Object) bool { return m.Condition("Updating").True() }
 	return t.Strategy == InPlace && t.IsRollingOut() || slices.ContainsFunc(t.Machines, isUpdating)
 }

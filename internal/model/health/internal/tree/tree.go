@@ -122,6 +122,13 @@ type Tree struct {
 	WantsNoMachines bool
 	Availability    Availability
 
+	// AllNodesAreDown is true if at least two Machines have joined, and none of them has a working Node.
+	AllNodesAreDown bool
+	// WorkloadClusterIsUnreachable is true if Cluster API has lost its connection, so that every Node's state is stale.
+	WorkloadClusterIsUnreachable bool
+	// IsUpdatingInPlace is true while HyperShift or an extension of Cluster API updates machines in place.
+	IsUpdatingInPlace bool
+
 	healthChecks   []*Object
 	objects        map[*model.Object]*Object
 	orderedObjects []*Object

@@ -1,0 +1,22 @@
+package nodepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+)
+
+// Refine updates the cause, the advice and the next steps of an explained pool from its hosted cluster. It returns
+// what could not be read there, or nil.
+func (p *Pool) Refine(cluster *health.WorkloadCluster, find health.EvidenceFinder) *workloadcluster.UnavailableError {
+	unavailable := health.Refine(p.health, cluster, find)
+	p.Next = p.nextSteps()
+	return unavailable
+}
+
+// nextSteps is nil for a brief explanation, which omits what no rule reads.
+func (p *Pool) nextSteps() []string {
+	if p.Brief {
+		return nil
+	}
+	return append(nextActions(p), payloadActions(p)...)
+}
