@@ -45,8 +45,11 @@ func shopWithImages(t *testing.T) string {
 		"metadata: {name: missing-image}\nspec: {template: {spec: {customImage: '" + missingImage + "'}}}\n"
 }
 
-// threeMembers enlarges the control plane, because explain prints no command that deletes a member of a smaller one.
-var threeMembers = []string{"replicas: 1\n", "replicas: 3\n"}
+// These edits enlarge the control plane, because explain prints no command that deletes a member of a smaller one.
+var (
+	threeMembers           = []string{"replicas: 1\n  version:", "replicas: 3\n  version:"}
+	threeMembersInTopology = []string{"controlPlane:\n      replicas: 1", "controlPlane:\n      replicas: 3"}
+)
 
 var incidents = []incident{
 	{
@@ -58,7 +61,7 @@ var incidents = []incident{
 	},
 	{
 		name: "the image in a ClusterClass is corrected during an upgrade", fleet: managed,
-		prepare:     threeMembers,
+		prepare:     threeMembersInTopology,
 		change:      slices.Concat(newTopology, []string{"customImage: cp:1", "customImage: " + missingImage}),
 		repair:      []string{"customImage: " + missingImage, "customImage: cp:2"},
 		wantCommand: "delete",

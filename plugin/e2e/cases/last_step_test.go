@@ -265,6 +265,26 @@ func TestReadyNodeWithdrawsTheDeletionFromANodePool(t *testing.T) {
 	assert.NotContains(t, string(explainEdited(t, dump, nil, append(args, "--workload", "orchard="+nodes)...)), command)
 }
 
+func TestNextStepsOfANodePoolFollowItsNodes(t *testing.T) {
+	const addresses = "addresses: [{type: InternalIP, address: 192.0.2.7}]"
+	nodes := filepath.Join(t.TempDir(), "nodes.yaml")
+	require.NoError(t, os.WriteFile(nodes, []byte("---\n{apiVersion: v1, kind: Node, metadata: {name: late}, status: {"+addresses+"}}"), 0o600))
+
+	objects := readRawObjects(t, filepath.Join(casetest.Dir(t, "np-never-joined"), "input.yaml"))
+	waiting := slices.IndexFunc(objects, func(o *unstructured.Unstructured) bool {
+		return o.GetKind() == "Machine" && textAt(o, "status", "nodeRef", "name") == ""
+	})
+	var patch map[string]any
+	require.NoError(t, yaml.Unmarshal([]byte("status: {"+addresses+"}"), &patch))
+	mergeInto(objects[waiting].Object, patch)
+	content, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
+	require.NoError(t, err)
+
+	var report struct{ NodePools []struct{ Next []string } }
+	require.NoError(t, json.Unmarshal(explainDump(t, content, "np/pears", "-n", "clusters", "--workload", "orchard="+nodes, "-o", "json"), &report))
+	assert.Contains(t, strings.Join(report.NodePools[0].Next, "\n"), "a Node gets its provider ID from the cloud controller manager")
+}
+
 // explainEdited explains a pool of an edited dump, hours after the dump was recorded.
 func explainEdited(t *testing.T, dump string, edits []dumpEdit, args ...string) []byte {
 	t.Helper()

@@ -81,12 +81,14 @@ func serviceThatRejoins(t *tree.Tree) string {
 // etcd's leadership, and reaches the leader only through its kubelet.
 func adviceForControlPlaneHook(t *tree.Tree, m *tree.Object) string {
 	const hook = "the control plane provider removes its own hook once the member has left the cluster"
-	const checkLogs = "check etcd and the provider's logs" + logsPlaceholder
+	const checkLogs = "check etcd and the provider's logs"
 
-	usesEtcdctl := t.IsControlPlane() && t.Pool.Kind != "TalosControlPlane" && !t.HasExternalEtcd()
-	if !usesEtcdctl || m.NodeState() != tree.NodeFailed {
+	switch {
+	case !t.IsControlPlane(): // A MachineDeployment does not show which controller that is.
 		return hook + ": " + checkLogs
+	case m.NodeState() != tree.NodeFailed, t.HasExternalEtcd(), t.Pool.Kind == "TalosControlPlane": // Talos needs no kubelet for it.
+		return hook + ": " + checkLogs + logsPlaceholder
 	}
 	return hook + "; the Node is down, so if its etcd still runs and is the leader, run etcdctl move-leader with the ID of a healthy member on " +
-		hostPlaceholder + "; otherwise " + checkLogs
+		hostPlaceholder + "; otherwise " + checkLogs + logsPlaceholder
 }
