@@ -280,9 +280,10 @@ func TestNextStepsOfANodePoolFollowItsNodes(t *testing.T) {
 	content, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
 	require.NoError(t, err)
 
-	var report struct{ NodePools []struct{ Next []string } }
+	var report struct{ Items []struct{ Next []string } }
 	require.NoError(t, json.Unmarshal(explainDump(t, content, "np/pears", "-n", "clusters", "--workload", "orchard="+nodes, "-o", "json"), &report))
-	assert.Contains(t, strings.Join(report.NodePools[0].Next, "\n"), "a Node gets its provider ID from the cloud controller manager")
+	require.Len(t, report.Items, 1)
+	assert.Contains(t, strings.Join(report.Items[0].Next, "\n"), "a Node gets its provider ID from the cloud controller manager")
 }
 
 // explainEdited explains a pool of an edited dump, hours after the dump was recorded.

@@ -51,7 +51,7 @@ func DecideDeletion(t *tree.Tree, m *tree.Object) Decision {
 		return EtcdNeedsMember
 	case t.WorkloadClusterIsUnreachable:
 		return ClusterIsUnreachable
-	case t.Paused, t.ClusterPaused():
+	case t.Paused, t.ClusterPaused(), t.ClusterAPIPool != nil && t.ClusterAPIPool.PauseAnnotation().Present():
 		return PoolIsPaused
 	case t.AllNodesAreDown:
 		return MayBePartition
