@@ -194,7 +194,7 @@ func (secret bootstrapSecret) withKubeVirtAdvice(p *Pool, f model.Finding) model
 
 func (secret bootstrapSecret) inPlaceReplacementAdvice(p *Pool) string {
 	machines := lists.FilterMap(secret.users, func(u secretUser) (*model.Object, bool) { return u.object, u.object.GroupKind() == machineKind })
-	if advice := p.adviceAgainstDeleting(machines...); advice != "" {
+	if advice := health.AdviceAgainstDeleting(p.healthObjects(), machines...); advice != "" {
 		return "an in-place upgrade replaces none of these Machines; " + advice
 	}
 	return "delete these Machines one at a time, after saving their local data, because an in-place upgrade replaces none"

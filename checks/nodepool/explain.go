@@ -45,9 +45,7 @@ func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	}
 
 	p.Rollout.BlockedBy = blockedBy(p.Health())
-	if !p.Brief { // a brief explanation omits what no rule reads
-		p.Next = append(nextActions(p), payloadActions(p)...)
-	}
+	p.Next = p.nextSteps()
 	p.Findings = append(p.Findings, yamlFindings(p)...)
 }
 

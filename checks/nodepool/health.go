@@ -20,6 +20,13 @@ func (p *Pool) Health() *health.Report {
 // assessment. That assessment looks for the earliest step that is overdue. Faults are the problems that
 // only this package can detect, and Holds are waits by design.
 func (p *Pool) healthInput() health.Input {
+	in := p.healthObjects()
+	in.Faults = slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p))
+	return in
+}
+
+// healthObjects is healthInput without the faults, whose remedies depend on it.
+func (p *Pool) healthObjects() health.Input {
 	in := health.Input{
 		Now:       p.Params.Now,
 		Clock:     p.Params.Clock,
@@ -36,7 +43,6 @@ func (p *Pool) healthInput() health.Input {
 		InputEdited: p.inputEditedAt,
 		Holds:       p.waitsByDesign(),
 		Ignore:      p.conditionsWithOwnRules(),
-		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
 		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
 	inPlace := p.inPlaceUpdate()

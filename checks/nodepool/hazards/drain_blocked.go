@@ -18,7 +18,7 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"If a PodDisruptionBudget allows no eviction and the NodePool sets no drain timeout, the rollout waits indefinitely. " +
 		"This rule reports a drain as soon as an eviction is refused, or when the drain has taken 15 minutes. In both cases, the pool's health becomes Stuck only after 15 minutes.",
 	Fix: "If an eviction is refused, add replicas to the application or relax its PodDisruptionBudget, unless an operator such as Longhorn or Rook manages that budget to protect data. Otherwise check the node and the pods that remain on it. " +
-		"To limit the wait, set spec.nodeDrainTimeout on the NodePool, but only if stopping the node's pods loses no data.",
+		"To limit the wait, set spec.nodeDrainTimeout on the NodePool, but only if stopping the node's pods loses no data. A NodePool that is being deleted does not pass that field on, so set the timeout on each Machine instead.",
 	Source: "Cluster API machine deletion: DrainingSucceeded (v1beta1), Deleting with reason DrainingNode (v1beta2)",
 	Fails: example("", sampleSettled+"---\n"+machineList+
 		machineItem("workers-1", "user-data-workers-c3481e6f", "    deletionTimestamp: 2026-09-20T10:00:00Z\n"+

@@ -133,14 +133,15 @@ status: {conditions: [{type: RemoteConnectionProbe, status: "True"}]}
 		{"a rolling update on KubeVirt", []string{"{type: Azure}", "{type: KubeVirt}"}, "the rollout removes this Machine"},
 		{"a paused rolling update", pausedNow, "remove spec.pausedUntil"},
 		{"a paused pool", withOnDelete(pausedNow...), "remove spec.pausedUntil"},
-		{"a paused Cluster", withOnDelete("paused: false", "paused: true"), "paused"},
+		{"a paused Cluster", withOnDelete("paused: false", "paused: true"), "during the pause"},
 		{"an unreachable cluster", withOnDelete(`Probe, status: "True"`, `Probe, status: "False"`), "unreachable"},
 		{"a paused Machine", annotated("cluster.x-k8s.io/paused"), "paused"},
 		{"an exempt Machine", annotated("cluster.x-k8s.io/skip-remediation"), "skip-remediation"},
 		{"a member of a control plane", withOnDelete("labels: {}", "labels: {cluster.x-k8s.io/control-plane: ''}"), "which only a new Machine gets"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			manifest := samplePool + sampleWorkload + cluster + machineList + joined + stranded + "---\n" + sampleSecrets
+			workload := strings.Replace(sampleWorkload, "  template:\n", "  clusterName: 'demo-x1'\n  template:\n", 1)
+			manifest := samplePool + workload + cluster + machineList + joined + stranded + "---\n" + sampleSecrets
 			f := hazardCase{manifest: manifest, edits: row.edits}.finding(t, userDataMissing.ID)
 
 			assert.Contains(t, f.Message, "Machine workers-2 ")

@@ -70,7 +70,7 @@ func fixLines(s display.Style, f *model.Finding) []string {
 
 	const indent, hanging = "    ", "      "
 	prose, command := model.CutCommand(f.Fix)
-	lines := []string{s.Wrap(s.Cyan("fix:")+" "+display.Clean(prose), indent, hanging)}
+	lines := []string{s.WrapAdvice(s.Cyan("fix:")+" "+display.Clean(prose), indent, hanging)}
 	if command != "" {
 		lines = append(lines, hanging+display.Clean(command))
 	}
