@@ -44,7 +44,7 @@ const (
 const (
 	// ReviewAdvice is the last remedy for whatever cannot be evaluated.
 	ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
-	// CompareRenderedAdvice follows the advice to render both revisions. Without --prune, a removed pool would pass.
+	// CompareRenderedAdvice follows the advice to render both revisions.
 	CompareRenderedAdvice = "run `check -f NEW --base OLD --prune` with the same gate flags"
 	// RealValuesAdvice is for values that only the cluster has. They may be secret, so they must stay out of git.
 	RealValuesAdvice = "render both revisions with their real values, and " + CompareRenderedAdvice
