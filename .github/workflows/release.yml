@@ -1,5 +1,6 @@
 # A version tag publishes the archives, checksums, bills of materials, images, the install script and the
-# Krew manifest. All of them name the repository that this runs in.
+# Krew manifest. All of them name the repository that this runs in. Tag only a commit on which the workflow
+# test has passed.
 name: release
 on:
   push:
@@ -16,7 +17,6 @@ jobs:
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       # The version in go.mod is a minimum. Given that file, the action installs exactly that patch release.
       with: {go-version: "1.26", check-latest: true, cache: false}
-    - run: make test-unit
     - run: go run -C hack/release . -version "$GITHUB_REF_NAME" -out ../../dist
     - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:
@@ -48,6 +48,8 @@ jobs:
       run: |
         name=ghcr.io/${GITHUB_REPOSITORY,,}
         image=$name:$GITHUB_REF_NAME
+        # By default, skopeo needs XDG_RUNTIME_DIR, which a runner may lack.
+        export REGISTRY_AUTH_FILE=$RUNNER_TEMP/auth.json
         skopeo login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
         # skopeo may rewrite the index, so its digest is known only after the push.
         skopeo copy --all --digestfile "$RUNNER_TEMP/digest" oci:image "docker://$image"
