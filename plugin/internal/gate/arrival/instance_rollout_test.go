@@ -85,7 +85,7 @@ status: {replicas: 2, conditions: [{type: InfrastructureReady, status: "True", l
 // The provider lists the instances when it stops waiting for EKS, which may still roll the update back.
 func TestAListBesideAnErrorDoesNotEndTheUpdateOfANodeGroup(t *testing.T) {
 	synced := time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)
-	record := instanceRecord{group: model.Reference{Kind: "AWSManagedMachinePool"}, listedAt: synced.Add(30 * time.Minute)}
+	record := instanceRecord{group: model.Reference{GroupKind: model.GroupKind{Kind: "AWSManagedMachinePool"}}, listedAt: synced.Add(30 * time.Minute)}
 	assert.Equal(t, instancesRolled, record.stateSince(synced, false))
 
 	record.fails = true

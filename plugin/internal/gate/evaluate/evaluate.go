@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -135,8 +136,10 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	result.Notes = append(result.Notes, otherVersionNotes(mgmtResults, result.Findings)...)
 	result.Findings = withTemplateRemedies(result.Findings, change, options.Acceptance.Rules)
 	// Only a live base or a dump shows manual edits, and either is one management cluster.
-	result.Findings = withManualEditRemedies(result.Findings, mgmtResults[0], options.Acceptance.Rules)
-	result.NotEvaluated = append(result.NotEvaluated, topologyReplicasNotes(mgmtResults[0])...)
+	if base := mgmtResults[0].mgmt.Base; base != nil && slices.ContainsFunc(base.All(), ownership.IsFromCluster) {
+		result.Findings = withManualEditRemedies(result.Findings, mgmtResults[0], options.Acceptance.Rules)
+		result.NotEvaluated = append(result.NotEvaluated, topologyReplicasNotes(mgmtResults[0])...)
+	}
 	for _, p := range predictions {
 		if !p.Approval.Opens.IsZero() {
 			result.Gate.Windows = append(result.Gate.Windows, p.Approval.Opens)
