@@ -157,7 +157,7 @@ func (secret bootstrapSecret) remedy(p *Pool) string {
 	case p.stepOfLastFailure() != reconcile.None:
 		return "the HyperShift operator writes the Secrets again only when it can reconcile the NodePool, so fix the error that stops it, and end any pause" + p.costOfResuming()
 	case p.Paused():
-		return "the HyperShift operator writes the Secrets again only after the pause, so remove spec.pausedUntil" + p.costOfResuming()
+		return "the HyperShift operator writes the Secrets again only after the pause" + p.costOfResuming() + "; to end the pause, remove spec.pausedUntil"
 	}
 	return fix.UserDataMissing
 }

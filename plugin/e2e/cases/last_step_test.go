@@ -136,6 +136,16 @@ func TestLastStep(t *testing.T) {
 			want:  `has the annotation cluster\.x-k8s\.io/paused, .* is over$`,
 		},
 		{
+			name: "a member is paused, and the spec has been corrected", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"Machine", "shop-cp-tslns", "{metadata: {annotations: {cluster.x-k8s.io/paused: ''}}}"}},
+			want:  `has the annotation cluster\.x-k8s\.io/paused, .* is over$`,
+		},
+		{
+			name: "the instance of a spare member has stopped, and its Node still seems Ready", dump: deadMember, pool: "kcp/shop-cp",
+			edits: stop("shop-cp-nbftp", "status: 'True', reason: NodeReady"),
+			want:  "; delete only Machine shop-cp-nbftp, and then run explain again",
+		},
+		{
 			name: "one replica has an external etcd", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
 			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{spec: {kubeadmConfigSpec: {clusterConfiguration: {etcd: {external: {endpoints: [etcd]}}}}}}"}},
 			want:  `check the API servers of the other Machines, and delete this one only if there are others and all of them answer$`,
@@ -232,7 +242,7 @@ func TestStepsFitTheProvider(t *testing.T) {
 	for _, row := range []struct{ kind, want string }{
 		{"RKE2ControlPlane", `member remove.*stop its rke2-server service.*no longer lists the member, and only then delete the Machine`},
 		{"KThreesControlPlane", `member remove.*stop its k3s service.*no longer lists the member, and only then delete the Machine`},
-		{"TalosControlPlane", `talosctl -n NODE etcd status.*etcd remove-member.*then delete the Machine`},
+		{"TalosControlPlane", `talosctl -n NODE etcd status.*etcd remove-member.*etcd members lists the IDs.*then delete the Machine`},
 	} {
 		t.Run(row.kind, func(t *testing.T) {
 			content, err := os.ReadFile(filepath.Join(casetest.Dir(t, "dead-host-a"), "input.yaml"))

@@ -107,8 +107,8 @@ func faintText(s display.Style, text, indent string) string {
 	return strings.Join(lists.Map(lines, s.Faint), "\n")
 }
 
-// pageLines is the height that a pool's page should not exceed.
-const pageLines = 50
+// pageLines is the height that a pool's page should not exceed. A blank line and the summary bring a report to 50.
+const pageLines = 48
 
 // fitToPage shortens the sections until they fit into pageLines. It first cuts long quotes, and then
 // drops whole entries. Both begin at the section with the lowest priority.
@@ -171,7 +171,9 @@ func pageHeight(s display.Style, sections []pageSection) int {
 	n := len(sections) - 1 // the blank lines between them
 	for _, section := range sections {
 		for _, text := range section.texts(s) {
-			n += max(1+strings.Count(text, "\n"), utf8.RuneCountInString(text)/s.Width)
+			for line := range strings.SplitSeq(text, "\n") {
+				n += 1 + max(utf8.RuneCountInString(line)-1, 0)/s.Width
+			}
 		}
 	}
 	return n

@@ -33,3 +33,9 @@ func TestLongPageKeepsTheLastStep(t *testing.T) {
 	assert.True(t, strings.HasSuffix(page, "Delete it:\n    "+command+"\n"), page)
 	assert.LessOrEqual(t, strings.Count(page, "\n"), pageLines)
 }
+
+func TestPageHeightCountsTheRowsOfALongCommand(t *testing.T) {
+	advice := pageSection{title: adviceTitle, lastSentence: "Delete it: kubectl delete machine " + strings.Repeat("x", 80)}
+
+	assert.Equal(t, 4, pageHeight(display.Style{Width: 80}, []pageSection{advice}), "the title, the sentence, and two rows for the command")
+}

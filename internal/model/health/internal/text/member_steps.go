@@ -47,7 +47,7 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) string {
 func removeMember(t *tree.Tree, m *tree.Object) string {
 	checkHealth, remove := "etcdctl endpoint health --cluster on another member", "etcdctl member remove"
 	if t.Pool.Kind == "TalosControlPlane" {
-		checkHealth, remove = "talosctl -n NODE etcd status for each member", "talosctl -n HEALTHY-NODE etcd remove-member ID"
+		checkHealth, remove = "talosctl -n NODE etcd status for each member", "talosctl -n HEALTHY-NODE etcd remove-member ID (talosctl etcd members lists the IDs)"
 	}
 
 	inEtcd := "(1) run " + checkHealth + ", and go on only if all other members are healthy; " +
@@ -89,6 +89,6 @@ func adviceForControlPlaneHook(t *tree.Tree, m *tree.Object) string {
 	case m.NodeState() != tree.NodeFailed, t.HasExternalEtcd(), t.Pool.Kind == "TalosControlPlane": // Talos needs no kubelet for it.
 		return hook + ": " + checkLogs + logsPlaceholder
 	}
-	return hook + "; the Node is down, so if its etcd still runs and is the leader, run etcdctl move-leader with the ID of a healthy member on " +
-		hostPlaceholder + "; otherwise " + checkLogs + logsPlaceholder
+	return hook + "; the Node is down, so if its etcd still runs and is the leader, run etcdctl move-leader on " +
+		hostPlaceholder + ", with the ID of another, healthy member; otherwise " + checkLogs + logsPlaceholder
 }

@@ -123,6 +123,9 @@ func AdviceAfterCorrection(analysis cause.Analysis, m *tree.Object) string {
 	if analysis.Tree.IsControlPlane() {
 		advice += ", and the controller waits for it"
 	}
+	if m.PauseAnnotation().Present() { // It has no time limit during the pause.
+		return advice + "; " + WhyNotToDelete(analysis.Tree, m, cause.MachineIsPaused)
+	}
 	if analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool { return unmet.Object == m && unmet.IsOverdue() }) {
 		return advice
 	}
@@ -182,6 +185,9 @@ func deletionClauseIfSafe(t *tree.Tree, unmet steps.Unmet, deletion string) stri
 	}
 	if decision := cause.DecideDeletion(t, unmet.Object); !decision.AllowsDeletion() {
 		return "; " + WhyNotToDelete(t, unmet.Object, decision)
+	}
+	if t.IsMember(unmet.Object) { // The cause may name several members, but the proof is for one.
+		return deletion + deletionCaution + "; delete only " + kindAndName(unmet.Object.Object) + ", and then run explain again"
 	}
 	return deletion + deletionCaution
 }
