@@ -55,7 +55,7 @@ func TestFinishedFailedAndWaitingUpgrades(t *testing.T) {
 		"the control plane is upgrading":            {refusedRelease("4.20.3", upgrading("4.20.3")), health.Progressing, ""},
 		"the control plane has just finished":       {refusedRelease("4.20.3", completed(1)), health.Progressing, ""},
 		"the refusal outlasts the upgrade":          {refusedRelease("4.20.3", completed(30)), stuck, "fix"},
-		"the control plane only gets a patch":       {refusedRelease("4.19.7", upgrading("4.19.7")), stuck, "fix"},
+		"the control plane only gets a patch":       {refusedRelease("4.19.7", upgrading("4.19.7")), stuck, "revert spec.release.image"},
 		"the control plane never begins to upgrade": {refusedRelease("4.20.3"), stuck, "why its upgrade does not finish"},
 	} {
 		t.Run(name, func(t *testing.T) {
