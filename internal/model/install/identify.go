@@ -2,7 +2,6 @@ package install
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strings"
 
@@ -106,11 +105,4 @@ func managerContainer(containers model.Value) model.Value {
 		}
 	}
 	return model.Value{}
-}
-
-// splitImage returns the last part of the repository, and the tag.
-func splitImage(image string) (repository, tag string) {
-	image, _, _ = strings.Cut(image, "@")
-	repository, tag, _ = strings.Cut(path.Base(image), ":")
-	return repository, tag
 }

@@ -109,10 +109,11 @@ func (a Assessment) WhyVerdictNeeded(object model.Reference) string {
 }
 
 // WhyUnreviewed says why the effect of a controller's new build is unknown, or returns "". A patch release
-// does not count, because nearly all advisories begin with a new minor release.
+// does not count, because nearly all advisories begin with a new minor release. Nor does another name
+// of the image, or a webhook that rewrites it would block every sync.
 func (a Assessment) WhyUnreviewed(object model.Reference) string {
 	for _, u := range a.upgrades {
-		if why := u.whyNotCovered(); why != "" && u.comesFrom(object) && !u.staysInMinorRelease() {
+		if why := u.whyNotCovered(); why != "" && u.comesFrom(object) && !u.staysInMinorRelease() && !u.mayKeepImage {
 			return u.String() + ", and it is unknown whether that replaces machines, because " + why
 		}
 	}

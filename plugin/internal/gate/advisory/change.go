@@ -28,6 +28,8 @@ type Change struct {
 	Field  model.Value
 	// newBuild identifies the new image or version. It is empty if only settings change.
 	newBuild string
+	// mayKeepImage is true if the new build may be the old image under another name, as on a mirror.
+	mayKeepImage bool
 
 	// settings are the controller's flags and environment variables after the change, by name.
 	settings map[string]install.Setting

@@ -16,7 +16,8 @@ import (
 func (p pair) compare() Change {
 	c := Change{
 		Controller: p.desired.Controller, From: p.old.Version, To: p.desired.Version, Object: p.desired.Object,
-		recordedTo: p.desired.RecordedVersion(), settings: p.settings, configMaps: p.configMaps, assumesDefaults: p.assumesDefaults,
+		recordedTo: p.desired.RecordedVersion(), mayKeepImage: p.desired.MayKeepImageOf(p.old),
+		settings: p.settings, configMaps: p.configMaps, assumesDefaults: p.assumesDefaults,
 	}
 	switch {
 	case p.old.Object.Kind == p.desired.Object.Kind:
