@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 var onlyInBase = model.Meta{
 	ID: "rollout/only-in-base", Severity: model.Error, Assumes: model.AssumesNothing, NeedsBase: true,
 	Title:  "A pool exists only in the base",
-	Why:    "With --base FILE, you may be checking only some of your manifests, so a pool that is missing from them may stay in the cluster. But if the manifests are complete and you apply them with pruning, the pool and its machines are deleted. A gate cannot tell which is the case, unless you say so.",
+	Why:    "With --base FILE, you may be checking only some of your manifests, so a pool that is missing from them may stay in the cluster. But if the manifests are complete and you apply them with pruning, the pool and its machines are deleted. A gate cannot tell which is the case, unless you say so. The same holds for a HostedCluster, and for an object of another node manager, such as Karpenter or Hive.",
 	Fix:    "Pass --prune if a missing pool is deleted, and --prune=false if it stays. In the KRM function, set `prune: true` or `prune: false`.",
 	Source: "our own: a gate says what it assumes",
 	Fails:  renamedPoolExample("prod-md-1"),

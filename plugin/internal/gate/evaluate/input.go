@@ -42,9 +42,10 @@ func prepare(change *pipeline.Change, scope *pipeline.Scope, kapp *kapp, options
 		missing.blocking = append(missing.blocking, unresolved.blocking...)
 		missing.notes = unresolved.notes
 		missing.onlyInBase = onlyInBase(mgmt)
-	}
-	if options.Limits.Active() { // The gate is on.
-		missing.report.Merge(model.Result{Findings: onlyInBaseFindings(missing.onlyInBase, options)})
+		if options.Limits.Active() { // The gate is on.
+			mayBeDeleted := slices.Concat(missing.onlyInBase, otherOwnersOnlyInBase(mgmt))
+			missing.report.Merge(model.Result{Findings: onlyInBaseFindings(mayBeDeleted, options)})
+		}
 	}
 
 	// A default that only one state spells out is no change, so both get the API server's defaults.

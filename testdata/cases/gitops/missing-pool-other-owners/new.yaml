@@ -1,0 +1,4 @@
+apiVersion: karpenter.sh/v1
+kind: NodePool
+metadata: {name: web}
+spec: {weight: 10}
