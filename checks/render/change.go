@@ -2,6 +2,7 @@ package render
 
 import (
 	"slices"
+	"strings"
 
 	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -26,6 +27,8 @@ type Change struct {
 	ToKind   Kind `json:"toKind,omitempty"`
 	// Secret is true if the values are left out because they are, or may be, secret.
 	Secret bool `json:"secret,omitempty"`
+	// OnlyWhiteSpace is true if the old and the new text have the same words.
+	OnlyWhiteSpace bool `json:"-"`
 
 	embedded
 }
@@ -79,7 +82,7 @@ const (
 
 func diffDocuments(caseName string, base, head []Content, level detailLevel) []Change {
 	var out []Change
-	for _, p := range pairHashedNames(pairDocuments(base, head)) {
+	for _, p := range pairAPIVersions(pairHashedNames(pairDocuments(base, head))) {
 		switch b, h := p.base, p.head; {
 		case h == nil:
 			out = append(out, Change{Case: caseName, Document: b.Label, Kind: Removed})
@@ -114,6 +117,7 @@ func diffEntries(caseName string, base, head Content, level detailLevel) []Chang
 			if before.Kind != after.Kind {
 				c.FromKind, c.ToKind = before.Kind, after.Kind
 			}
+			c.OnlyWhiteSpace = level == withValues && differOnlyInWhiteSpace(*before, *after)
 		}
 
 		isTextFile := head.isFile && c.Path == "" // a script is one value, and is never shown
@@ -123,6 +127,14 @@ func diffEntries(caseName string, base, head Content, level detailLevel) []Chang
 		out = append(out, c)
 	})
 	return out
+}
+
+// differOnlyInWhiteSpace is false if a value has parts that were dropped as secret, since those are not known.
+func differOnlyInWhiteSpace(before, after Entry) bool {
+	if before.Kind != String || after.Kind != String || before.Secret || after.Secret {
+		return false
+	}
+	return before.Value != after.Value && slices.Equal(strings.Fields(before.Value), strings.Fields(after.Value))
 }
 
 // setValues sets From and To, unless either value is secret.

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -90,7 +90,26 @@ var nameHash = regexp.MustCompile(`[-.]([0-9a-f]{5,}|[0-9bcdfghjklmnpqrstvwxz]{5
 // pairHashedNames joins a removed and an added object whose names differ only in a hash.
 // The last hash is tried alone first, since a cluster's name can look like one too.
 func pairHashedNames(pairs []pair) []pair {
-	return pairRenamed(pairRenamed(pairs, withoutLastHash), withoutHashes)
+	byStem := func(stem func(name string) string) func(model.ObjectRef) model.ObjectRef {
+		return func(o model.ObjectRef) model.ObjectRef {
+			o.Name = stem(o.Name)
+			return o
+		}
+	}
+	return pairSimilar(pairSimilar(pairs, byStem(withoutLastHash)), byStem(withoutHashes))
+}
+
+// pairAPIVersions joins a removed and an added object that are one object in two versions of its API group. Its name
+// may end in another hash, since a chart hashes the converted content.
+func pairAPIVersions(pairs []pair) []pair {
+	withoutVersion := func(o model.ObjectRef) model.ObjectRef {
+		o.APIVersion = model.GroupOf(o.APIVersion)
+		return o
+	}
+	return pairSimilar(pairSimilar(pairs, withoutVersion), func(o model.ObjectRef) model.ObjectRef {
+		o.Name = withoutLastHash(o.Name)
+		return withoutVersion(o)
+	})
 }
 
 func withoutLastHash(name string) string {
@@ -104,13 +123,12 @@ func withoutLastHash(name string) string {
 
 func withoutHashes(name string) string { return nameHash.ReplaceAllString(name, "") }
 
-// pairRenamed joins a removed and an added object whose names have the same stem, unless there are
-// further candidates.
-func pairRenamed(pairs []pair, stem func(name string) string) []pair {
-	unpaired := map[string][]*pair{}
+// pairSimilar joins a removed and an added object that have the same key, unless there are further candidates.
+func pairSimilar(pairs []pair, keyOf func(model.ObjectRef) model.ObjectRef) []pair {
+	unpaired := map[model.ObjectRef][]*pair{}
 	for i, p := range pairs {
 		if doc := cmp.Or(p.base, p.head); doc.Object != nil && (p.base == nil || p.head == nil) {
-			key := strings.Join([]string{doc.Object.APIVersion, doc.Object.Kind, doc.Object.Namespace, stem(doc.Object.Name)}, "/")
+			key := keyOf(*doc.Object)
 			unpaired[key] = append(unpaired[key], &pairs[i])
 		}
 	}

@@ -71,3 +71,22 @@ func TestEmptiedFileIsNamed(t *testing.T) {
 	assert.Equal(t, want, head.ChangesSince(base))
 	assert.Equal(t, want, Diff(base.Outputs, head.Outputs))
 }
+
+func TestAnObjectInAnotherAPIVersionShowsItsFields(t *testing.T) {
+	object := func(apiVersion, spec string) *Side {
+		return sideWith(t, "{apiVersion: "+apiVersion+", kind: T, metadata: {name: a}, spec: {"+spec+"}}")
+	}
+	base := object("example.com/v1", "size: 1")
+
+	assert.Equal(t, "changed T/a/apiVersion", changeList(base, object("example.com/v2", "size: 1")))
+	assert.Equal(t, "changed T/a/apiVersion, changed T/a/spec/size", changeList(base, object("example.com/v2", "size: 2")))
+	assert.Equal(t, "removed T/a, added T/a", changeList(base, object("example.org/v1", "size: 1")), "another group has another object")
+}
+
+func TestAChangeSaysIfOnlyWhiteSpaceDiffers(t *testing.T) {
+	for text, want := range map[string]bool{`"echo  a\n"`: true, `"echo b"`: false, `"echoa"`: false} {
+		changes := sideWith(t, "script: "+text).ChangesSince(sideWith(t, `script: "echo a"`))
+		require.Len(t, changes, 1)
+		assert.Equal(t, want, changes[0].OnlyWhiteSpace, text)
+	}
+}

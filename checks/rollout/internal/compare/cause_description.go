@@ -20,6 +20,7 @@ func (source editedObject) cause(e edit) Cause {
 	c := Cause{Path: e.value().Path(), Position: source.new.At(e.at)}
 	object := source.objectWith(e)
 	c.Field = keyedPath(object, c.Path)
+	c.OnlyWhiteSpace = e.changesOnlyWhiteSpace()
 	c.patchEdits = wording.NewPatchEdits(source.editsInPatch(e))
 	if mask.IsSensitiveField(source.new.Group(), source.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
 		c.From = maskIfPresent(e.old)
@@ -31,6 +32,14 @@ func (source editedObject) cause(e edit) Cause {
 	c.From = displayValue(e.old, variable)
 	c.To = displayValue(e.new, variable)
 	return c
+}
+
+func (e edit) changesOnlyWhiteSpace() bool {
+	if !e.old.IsScalar() || !e.new.IsScalar() {
+		return false
+	}
+	before, after := e.old.Text(), e.new.Text()
+	return before != after && slices.Equal(strings.Fields(before), strings.Fields(after))
 }
 
 // objectWith returns the object that has the edited field: the new one, or the old one for a removal.

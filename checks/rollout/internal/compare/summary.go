@@ -32,9 +32,12 @@ func (r Rollout) Summary() string {
 	}
 }
 
-// Describe is like String, but names list items by their key instead of their index.
+// Describe is like String, but names list items by their key instead of their index, and says if only white space differs.
 func (c Cause) Describe() string {
 	c.Path = cmp.Or(c.Field, c.Path)
+	if c.OnlyWhiteSpace {
+		return c.String() + ", only in white space"
+	}
 	return c.String()
 }
 

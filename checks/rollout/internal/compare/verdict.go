@@ -90,6 +90,9 @@ type Rollout struct {
 	// WithCluster is true for a control plane that is deleted, or may be, together with its Cluster. The Cluster
 	// then has no verdict of its own.
 	WithCluster bool `json:"-"`
+	// PrunedAtOnce is true if the pool's Cluster and that Cluster's infrastructure are plain manifests, and the change
+	// deletes both. Cloud resources may then stay behind.
+	PrunedAtOnce bool `json:"-"`
 	// New is true for a pool that the change creates, so that it has no machine to replace.
 	New bool `json:"-"`
 	// Beside is true if the Cluster's own change is refused, and the verdict is for the change of its
@@ -158,6 +161,8 @@ type Cause struct {
 	Via []string `json:"via,omitempty"`
 	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`
+	// OnlyWhiteSpace is true if the old and the new text have the same words.
+	OnlyWhiteSpace bool `json:"-"`
 	// UserData is the Secret that Path is in, or the object that makes it, if the cause is an edit of user data.
 	UserData model.Reference `json:"-"`
 	// patchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.

@@ -142,6 +142,9 @@ func changeText(c rendering.Change, wide bool) string {
 	if values := valueText(c, wide); values != "" {
 		out += "  " + values
 	}
+	if c.OnlyWhiteSpace {
+		out += "  (only white space differs)"
+	}
 	return out
 }
 

@@ -136,7 +136,7 @@ func namesAnyFile(files []string, from, line string) bool {
 // lineValue returns the value of a `key: value` line, or else the whole list item or line.
 func lineValue(line string) string {
 	key, value := keyValue(line)
-	if !strings.Contains(line, ":") {
+	if !strings.Contains(withoutComment(line), ":") {
 		return strings.Trim(key, " \r\"',")
 	}
 	return value

@@ -2,6 +2,8 @@ package locate
 
 import (
 	"path"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -23,6 +25,10 @@ const (
 	wholeLineOfValue  = 24 // it is a line of a long value, such as a script
 	partOfValue       = 16 // it is a piece of such a value
 
+	// The line changes only white space; see layoutScore.
+	changesLayoutOfValue      = 16
+	changesLayoutOfHashedText = 3
+
 	// These break ties.
 	maxCloseness     = 4
 	belowNameOfPool  = 2
@@ -32,10 +38,11 @@ const (
 
 // score rates how likely an edited line is to be the source of cause, a changed field that rolls the pool r.
 func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
-	if e.comment && !clues.isLineOfValue(e) {
+	layoutScore := e.layoutScore(cause, r)
+	if e.comment && !clues.isLineOfValue(e) && layoutScore < changesLayoutOfValue {
 		return cannotBeCause // a comment counts only inside a value, such as a script
 	}
-	score := clues.score(e)
+	score := clues.score(e) + layoutScore
 	showsValueOf := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
 	if showsValueOf(cause) {
 		score += showsOwnValue + e.closeness(cause)
@@ -94,8 +101,42 @@ func mentions(line, rendered string) bool {
 func containsValue(text, value string) bool { return len(value) > 2 && strings.Contains(text, value) }
 
 func keyValue(line string) (key, value string) {
-	key, value, _ = strings.Cut(strings.TrimLeft(line, " -"), ":")
+	key, value, _ = strings.Cut(strings.TrimLeft(withoutComment(line), " -"), ":")
 	return key, strings.Trim(value, " \r\"',")
+}
+
+// lineWithComment matches a line that ends in a comment. A # inside quotes or inside a word begins none.
+var lineWithComment = regexp.MustCompile(`^(\s*(?:"[^"]*"|'[^']*'|[^\s"'#])(?:"[^"]*"|'[^']*'|[^"'])*?)\s+#`)
+
+func withoutComment(line string) string {
+	if !strings.Contains(line, "#") {
+		return line
+	}
+	if match := lineWithComment.FindStringSubmatch(line); match != nil {
+		return match[1]
+	}
+	return line
+}
+
+// layout matches white space, and what controls it in a template or a YAML block: {{-, -}}, nindent 4 and |-.
+var layout = regexp.MustCompile(`\{\{-?|-?\}\}|\|\s*(?:n?indent \d+|trim\b)|[|>][-+]?\s*$|\s`)
+
+// changesOnlyLayout reports whether an edit can have no other effect than on white space.
+func (e edit) changesOnlyLayout() bool {
+	return layout.ReplaceAllString(e.added, "") == layout.ReplaceAllString(e.removed, "")
+}
+
+// layoutScore favors an edit of white space if nothing else differs in the value. A template that gets another name
+// without any difference suggests one too, since a chart may hash the text of the template.
+func (e edit) layoutScore(cause rollout.Cause, r *rollout.Rollout) int {
+	onlyRenames := strings.HasSuffix(cause.Path, "Ref.name") && !slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return c.Inside && !c.OnlyWhiteSpace })
+	switch {
+	case !cause.OnlyWhiteSpace && !onlyRenames, !e.changesOnlyLayout():
+		return 0
+	case cause.OnlyWhiteSpace:
+		return changesLayoutOfValue
+	}
+	return changesLayoutOfHashedText
 }
 
 // isPartOfPoolName reports whether a word is a dash-separated part of the name of a pool or its cluster.

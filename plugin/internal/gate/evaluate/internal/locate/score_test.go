@@ -61,3 +61,15 @@ func TestWhichEditedLineAClueFavors(t *testing.T) {
 		t.Run(name, func(t *testing.T) { assert.Greater(t, c.clues.score(c.likelier), c.clues.score(c.other)) })
 	}
 }
+
+func TestACommentIsNoPartOfAValue(t *testing.T) {
+	for line, want := range map[string]string{
+		"version: v1.2.3 # renovate: datasource=github": "v1.2.3",
+		`version: "v1.2.3"  # it's pinned`:              "v1.2.3",
+		`motd: "room #1"`:                               "room #1",
+		"url: https://example.com/#top":                 "https://example.com/#top",
+		"- pool.yaml # see: README":                     "pool.yaml",
+	} {
+		assert.Equal(t, want, lineValue(line), line)
+	}
+}
