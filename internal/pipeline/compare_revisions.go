@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -68,7 +69,19 @@ func (r *Revisions) pairUnits(singleCluster bool) *target.Comparison {
 	renameJoinedDocuments(base, head)
 	// A variant is a chart rendered with a values file that no release uses. If only one side has it, its pools
 	// would look new or deleted, so it is left out.
-	return target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
+	head, base = withPairedVariants(head, base), withPairedVariants(base, head)
+	paired := target.Compare(head, base, singleCluster)
+
+	losesOutput := false
+	for _, u := range paired.Head {
+		if u.OtherSide != nil && flux.DiscardOutputOfLostValues(u.OtherSide.Unit, u.Unit) {
+			losesOutput = true
+		}
+	}
+	if losesOutput { // The pairing has indexed the discarded objects.
+		return target.Compare(head, base, singleCluster)
+	}
+	return paired
 }
 
 // renderForNextRound renders what the comparison still needs, and reports whether there was anything.
