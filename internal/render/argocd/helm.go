@@ -80,7 +80,7 @@ func (r *sourceBuild) setValueReaders(rel *chart.Release, options model.Value, f
 	readerOf := func(files []helmFile) func(*helm.Chart) (chart.Values, error) {
 		return func(c *helm.Chart) (chart.Values, error) {
 			all := readPackagedFiles(files, c)
-			// Since 3.5, Argo CD applies a file once even if it is listed twice. r may imitate an older version.
+			// Since 3.4, Argo CD applies a file once even if it is listed twice. r may imitate an older version.
 			keepRepeats := r.repeatsValuesFiles
 			return r.mergeValues(options, env, withoutRepeats(all, keepRepeats))
 		}

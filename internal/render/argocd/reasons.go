@@ -17,6 +17,6 @@ var (
 	}
 	dependsOnRepeatedValuesFile = wording.New(
 		"depends on a values file that is listed twice, which Argo CD applies once only since 3.5",
-		"depends on a values file that is listed twice, which Argo CD applies once only since 3.5",
+		"depends on a values file that is listed twice, which Argo CD applies once only since 3.4",
 	)
 )

@@ -23,7 +23,7 @@ type sourceBuild struct {
 	*render.Recipe
 	// revision is a placeholder for the commit, which is not made yet.
 	revision string
-	// repeatsValuesFiles applies a values file as often as it is listed, as Argo CD did before 3.5.
+	// repeatsValuesFiles applies a values file as often as it is listed, as Argo CD did before 3.4.
 	repeatsValuesFiles bool
 	// clusters are those whose Secrets are in the input. It is set only to guess the source that an
 	// ApplicationSet gives some other cluster: values/{{name}}.yaml then cannot be the file of one of these.

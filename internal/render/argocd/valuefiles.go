@@ -78,7 +78,7 @@ func readPackagedFiles(files []helmFile, c *helm.Chart) []helmFile {
 	return out
 }
 
-// withoutRepeats keeps each values file once, as Argo CD does since 3.5: where it is first named, or else
+// withoutRepeats keeps each values file once, as Argo CD does since 3.4: where it is first named, or else
 // where a glob first matches it. So [*.yaml, a.yaml] gives b.yaml and then a.yaml. With keepNamedRepeats,
 // a file stays wherever it is named, as in earlier versions.
 func withoutRepeats(files []helmFile, keepNamedRepeats bool) []helmFile {

@@ -79,8 +79,9 @@ func (c taggedChart) tagVersion() string { return versionInTag(c.tag, c.metadata
 
 func versionInTag(tag, chartName string) string {
 	parts := versionTag.FindStringSubmatch(tag)
-	label := parts[1]
-	if label == "" || slices.Contains([]string{chartName, chartName + "-chart", "chart", "helm", "helm-chart", "release"}, path.Base(label)) {
+	label := path.Base(parts[1])
+	isOfChart := func(word string) bool { return label == word || label == chartName+"-"+word }
+	if parts[1] == "" || label == chartName || slices.ContainsFunc([]string{"chart", "helm", "helm-chart", "release"}, isOfChart) {
 		return parts[2]
 	}
 	return ""

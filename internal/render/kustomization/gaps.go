@@ -17,14 +17,14 @@ import (
 // the user what was not rendered, why, and what to do about it.
 func (b *folderBuild) supplyOmittedPart(part omittedPart) (gap render.Gap, missing bool) {
 	if part.supply == nil {
-		return b.describePart(unsupportedGap(part.omission), part), true
+		return b.describePart(b.unsupportedGap(part.omission), part), true
 	}
 
 	switch err := part.supply(b.plan); {
 	case err == nil:
 		return render.Gap{}, false
 	case errors.Is(err, errUnrelated): // the user said with --unrelated that it has no machines
-		gap = unsupportedGap(part.omission)
+		gap = b.unsupportedGap(part.omission)
 		gap.Advice.Remedy = model.Advise(render.DownloadIt)
 	case b.isInvalidValuesFile(part.omission, err):
 		gap = render.NewGap(err.Error(), "repair the file")
@@ -56,11 +56,11 @@ func withInvalidValuesAsBroken(omitted []render.Gap) []render.Gap {
 	})
 }
 
-func unsupportedGap(o kustomize.Omission) render.Gap {
+func (b *folderBuild) unsupportedGap(o kustomize.Omission) render.Gap {
 	gap := render.UnsupportedGap(o.Reason.String())
 	gap.Name = o.Name
 	if o.Missing {
-		gap.Advice.Remedy = model.Advise("commit that file, or remove its entry from the kustomization")
+		gap.Advice.Remedy = b.recipe.Graph.AdviceForMissingFile(path.Join(path.Dir(o.File), o.Name))
 	}
 	return gap
 }

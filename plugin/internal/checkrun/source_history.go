@@ -8,7 +8,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -58,8 +60,8 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 	if err := h.openForKinds(nil); err != nil {
 		return nil, err
 	}
-	var ignoredHosts sync.Map
-	in, err := h.input(ctx, workTreeRef, &ignoredHosts)
+	var ignoredURLs sync.Map
+	in, err := h.input(ctx, workTreeRef, &ignoredURLs)
 	if err != nil {
 		return nil, err
 	}
@@ -71,9 +73,9 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 func (h *History) RefusedHosts() []string { return h.renderer.downloads.Refused() }
 
 // input returns what to render for a revision, with the variables and Helm `lookup` data of that revision.
-// A pull request may not download from a new host, but a merged revision may. Its hosts are added to hosts
+// A pull request may not download from a new host, but a merged revision may. Its URLs are added to urls
 // during rendering.
-func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pipeline.Input, err error) {
+func (h *History) input(ctx context.Context, ref string, urls *sync.Map) (in pipeline.Input, err error) {
 	r := h.reader
 	currentSettings := r.Policy.revisions.Current
 
@@ -88,7 +90,7 @@ func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pi
 	_, in = files.Pipeline()
 	in.NoteURL = func(url string) {
 		r.trustURL(url)
-		hosts.Store(fetch.Host(url), true)
+		urls.Store(url, true)
 	}
 	in.Releases = releasesOf(currentSettings)
 	in.Lookup, err = r.lookupAt(ctx, ref)
@@ -100,26 +102,30 @@ type Commit struct {
 	History    *History
 	ID, Parent string
 
-	// These are the sets of hosts from which the commit and its parent download.
-	commitHosts, parentHosts sync.Map
+	// These are the sets of URLs that the commit and its parent name as sources.
+	commitURLs, parentURLs sync.Map
+	// graphs are those of the commit. They know which URLs mean this repository.
+	graphs []*render.Graph
 }
 
 // NewHosts lists, after a run, the hosts that the commit added and the policy does not allow. As a pull
-// request, it could not have downloaded from them.
+// request, it could not have downloaded from them. The repository itself needs no download.
 func (s *Commit) NewHosts() []string {
-	var out []string
-	for key := range s.commitHosts.Range {
-		host, _ := key.(string)
-		_, known := s.parentHosts.Load(host)
-		if known || host == "" {
-			continue
-		}
-		if !s.History.reader.Policy.allowsHost(host) {
-			out = append(out, host)
-		}
+	known := lists.SortedUnique(lists.Map(urlsIn(&s.parentURLs), fetch.Host))
+	return lists.SortedUnique(lists.FilterMap(urlsIn(&s.commitURLs), func(url string) (string, bool) {
+		host := fetch.Host(url)
+		isOwn := slices.ContainsFunc(s.graphs, func(g *render.Graph) bool { return g.IsOwnURL(url) })
+		return host, host != "" && !isOwn && !slices.Contains(known, host) && !s.History.reader.Policy.allowsHost(host)
+	}))
+}
+
+func urlsIn(set *sync.Map) []string {
+	var urls []string
+	for key := range set.Range {
+		url, _ := key.(string)
+		urls = append(urls, url)
 	}
-	slices.Sort(out)
-	return out
+	return urls
 }
 
 func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
@@ -127,8 +133,8 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err := h.openForKinds(r.referencedKinds); err != nil {
 		return nil, err
 	}
-	head, headErr := h.input(ctx, s.ID, &s.commitHosts)
-	base, baseErr := h.input(ctx, s.Parent, &s.parentHosts)
+	head, headErr := h.input(ctx, s.ID, &s.commitURLs)
+	base, baseErr := h.input(ctx, s.Parent, &s.parentURLs)
 	if err := errors.Join(headErr, baseErr); err != nil {
 		return nil, err
 	}
@@ -137,6 +143,7 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.graphs = revisions.Head.Graphs
 	approvals := Approvals{Ledger: approval.NewLedger(), inHeadManifests: revisions.Head.Approvals(), inBaseManifests: revisions.Base.Approvals()}
 	approvals.Ledger.History = r.Policy.Against(s.Parent).ApprovalHistory(ctx, approvals.Ledger)
 

@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
@@ -29,14 +31,14 @@ func (outcome CheckOutcome) advice(findings []*model.Finding, parent string) (fi
 }
 
 func (outcome CheckOutcome) remedyFor(f *model.Finding) string {
-	lacksFile := slices.ContainsFunc(outcome.Unrendered, func(g evaluate.Gap) bool { return g.Causes(f) && !g.InBase && isMissingFile(g.Gap) })
+	missingFile := slices.IndexFunc(outcome.Unrendered, func(g evaluate.Gap) bool { return g.Causes(f) && !g.InBase && isMissingFile(g.Gap) })
 	switch {
 	case outcome.result() == NeedsDownload:
 		return "run `kubectl rollout-pin init --fetch`"
 	case outcome.ClusterctlTemplates[f.File]:
 		return evaluate.IgnoreTemplate(f.File)
-	case lacksFile:
-		return missingFileAdvice
+	case missingFile >= 0:
+		return missingFileAdvice(outcome.Unrendered[missingFile].Gap)
 	case f.Rule == "rollout/not-allowed":
 		return "if you want to replace or delete these machines, " + approveAdvice
 	case isUnknownEffect(f) && (outcome.isCausedByParent(f) || f.Fix == nil):
@@ -50,7 +52,10 @@ func (outcome CheckOutcome) isCausedByParent(f *model.Finding) bool {
 	return slices.ContainsFunc(outcome.Unrendered, func(part evaluate.Gap) bool { return part.InBase && part.Causes(f) })
 }
 
-const missingFileAdvice = "commit that file, or remove its entry from the kustomization"
+// missingFileAdvice leaves out the proposal of --unrelated, because nothing shows what the file contains.
+func missingFileAdvice(gap render.Gap) string {
+	return cmp.Or(gap.Advice.Remedy.String(), gap.Advice.Text())
+}
 
 const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
 

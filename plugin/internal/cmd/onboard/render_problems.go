@@ -64,7 +64,7 @@ func newUnreadable(u *target.Unit, problem render.Gap, mask func(string) string)
 	}
 	out.File = mask(out.File)
 	if isMissingFile(problem) {
-		out.Remedy = missingFileAdvice
+		out.Remedy = mask(missingFileAdvice(problem))
 	}
 	if out.download == noDownloadProblem || errors.Is(problem.Err, fetch.ErrNotInCopy) {
 		out.repair = out.Remedy

@@ -17,8 +17,8 @@ import (
 )
 
 // A field that somebody has set with kubectl can block a sync whose manifests did not change. Reverting a commit
-// does not end that block, so this file names the field and its manager in the advice. Under Helm 3, a default can
-// block such a sync too.
+// does not end that block, so this file names the field and its manager in the advice. In a release that Helm 3
+// installed, a default can block such a sync too.
 
 // withManualEditRemedies puts that advice first in each error that such a field causes.
 func withManualEditRemedies(findings []model.Finding, evaluated mgmtResult, rules map[string]model.Meta) []model.Finding {
@@ -37,7 +37,7 @@ func withManualEditRemedies(findings []model.Finding, evaluated mgmtResult, rule
 			f.Fix = withFirstRemedy(f.Fix, rules[f.Rule], manualEditRemedy(edits))
 		} else if fields := possibleDefaults(f, evaluated.input); len(fields) > 0 {
 			f.Fix = withFirstRemedy(f.Fix, rules[f.Rule], "if the chart never had "+lists.JoinAtMost(fields, 3)+
-				", pass the provider's CRDs with --crds, because Helm 3 also owns the defaults of a CRD")
+				", pass the provider's CRDs with --crds, because a release that Helm 3 installed also owns the defaults of a CRD")
 		}
 	}
 	return findings
@@ -74,7 +74,7 @@ func manualEditRemedy(edits []ownership.ManualEdit) string {
 		return e.Path + " (set by hand, with " + e.Manager + ")"
 	})), 3)
 	if edits[0].AppliedByHelm3 {
-		return "copy " + fields + " from the cluster into the chart, because under Helm 3 such a field counts as removed until the chart has it"
+		return "copy " + fields + " from the cluster into the chart, because in a release that Helm 3 installed, such a field counts as removed until the chart has it"
 	}
 	return "copy " + fields + " from the cluster into the manifest, because an apply replaces the whole list"
 }
