@@ -122,3 +122,19 @@ func TestFnPin(t *testing.T) {
 	require.Equal(t, program.ExitFindings, code)
 	require.Contains(t, errOut, "error render/missing-bump")
 }
+
+func TestFnNamesEachObjectAndEachFixOnce(t *testing.T) {
+	pools := func(version string) []string {
+		pool := "{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, metadata: {name: web, namespace: a}, spec: {clusterName: shop, replicas: 2, selector: {}, " +
+			"template: {spec: {clusterName: shop, version: " + version + ", bootstrap: {dataSecretName: join}, " +
+			"infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: small}}}}}"
+		return []string{pool, textedit.First(pool, "name: web", "name: gpu")}
+	}
+
+	code, _, errOut := callFn(t, listOf("noRollout: true, base: {objects: ["+strings.Join(pools("v1.32.1"), ", ")+"]}", pools("v1.32.2")...))
+
+	require.Equal(t, program.ExitFindings, code, errOut)
+	require.Contains(t, errOut, "error rollout/not-allowed MachineDeployment a/web rolls 2 machines")
+	require.Contains(t, errOut, "error rollout/not-allowed MachineDeployment a/gpu rolls 2 machines")
+	require.Equal(t, 1, strings.Count(errOut, "fix: revert the change"), errOut)
+}

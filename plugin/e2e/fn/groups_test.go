@@ -55,7 +55,7 @@ func TestFnGroups(t *testing.T) {
 		},
 
 		"lint is opt-in":        {list: listOf("", broken), lacks: "input/required"},
-		"lint a ConfigMap":      {list: listOf("checks: [lint]", broken), code: program.ExitFindings, out: "path: data[main.tf]", errOut: "warning input/sensitive ConfigMap/a/pool/main.tf:2:1 "},
+		"lint a ConfigMap":      {list: listOf("checks: [lint]", broken), code: program.ExitFindings, out: "path: data[main.tf]", errOut: "warning input/sensitive ConfigMap/a/pool/main.tf:2:1"},
 		"folders in keys":       {list: listOf("checks: [lint]", nested), code: program.ExitFindings, out: "path: data[group__bucket.tf]", errOut: "pool/prevent-destroy"},
 		"a key that is no path": {list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"a__..__b.tf": ""})), code: program.ExitFailed, errOut: "is not a valid path inside the module"},
 		"a module that does not parse": {

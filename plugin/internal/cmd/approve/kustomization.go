@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // kustomizationEdits returns the edits that list new approval files in their kustomizations, and unlist
@@ -133,5 +132,5 @@ func (o *approveOptions) warnIfNotDelivered(dir string) {
 	if kustomizationDelivering(filepath.Clean(dir)) != "" {
 		return
 	}
-	fmt.Fprintln(o.ErrOut, report.Clean("note: no kustomization lists "+dir+". An Argo CD preflight sees these approvals only if the Application reads that folder, for example with directory.recurse."))
+	o.warn("note: no kustomization lists " + dir + ". An Argo CD preflight sees these approvals only if the Application reads that folder, for example with directory.recurse.")
 }

@@ -18,7 +18,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // approvalPlan lists the approvals that a run writes, and those that it leaves as they are.
@@ -62,7 +61,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
-				fmt.Fprintln(o.ErrOut, report.Clean("Left out "+needed.ID+": "+problem+"."))
+				o.warn("Left out " + needed.ID + ": " + problem + ".")
 				continue
 			}
 
@@ -78,7 +77,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	}
 	for _, management := range run.managementClusters {
 		for _, unreadable := range management.Change.Unseen {
-			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(unreadable.Message)))
+			o.warn("Cannot be approved: " + run.Mask(unreadable.Message))
 		}
 	}
 

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
@@ -34,7 +35,7 @@ func (o *approveOptions) planPredictions(run *gateRun, selectors []selector) app
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
-				fmt.Fprintln(o.ErrOut, report.Clean("Left out "+needed.ID+": "+problem+"."))
+				o.warn("Left out " + needed.ID + ": " + problem + ".")
 				continue
 			}
 
@@ -134,7 +135,7 @@ func (o *approveOptions) printRemainingErrors(run *gateRun, heading string, fail
 		return f.Rule, slices.ContainsFunc(run.predictions, func(p evaluate.Prediction) bool { return p.Rule == f.Rule })
 	})
 	if len(mayBeMistaken) > 0 {
-		fmt.Fprintln(o.ErrOut, "Correct them. If you know that one is mistaken, add its rule to this command (and its Cluster, if you name others): "+strings.Join(lists.SortedUnique(mayBeMistaken), " "))
+		o.warn("Correct them. If you know that one is mistaken, add its rule to this command (and its Cluster, if you name others): " + strings.Join(lists.SortedUnique(mayBeMistaken), " "))
 	}
 }
 
@@ -169,7 +170,7 @@ func approvedObjects(run *gateRun, plan approvalPlan) map[model.Reference]bool {
 func describeFinding(f *model.Finding) []string {
 	describe := func(at model.Position, message string) string {
 		parts := []string{report.Place(at), f.Rule, "", message}
-		if f.Object != nil {
+		if o := f.Object; o != nil && !wording.Mentions(message, o.Kind+" "+o.Name) && !wording.Mentions(message, wording.Object(o.Kind, o.Namespace, o.Name)) {
 			parts[2] = f.Object.Kind + " " + f.Object.Name
 		}
 		return strings.Join(lists.Filter(parts, func(part string) bool { return part != "" }), ": ")

@@ -2,7 +2,6 @@ package approve
 
 import (
 	"context"
-	"fmt"
 	"path"
 	"path/filepath"
 	"slices"
@@ -18,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // argoPreflights says where the repository's preflights for Argo CD look for approvals. CI finds an approval in any
@@ -140,7 +138,7 @@ func (o *approveOptions) warnIfPreflightCannotSee(run *gateRun, store *approvalS
 		}
 	}
 	for _, message := range lists.Distinct(messages) {
-		fmt.Fprintln(o.ErrOut, report.Clean(message))
+		o.warn(message)
 	}
 	return hasWarned
 }

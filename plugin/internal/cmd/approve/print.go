@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -49,10 +50,15 @@ func (o *approveOptions) writeList(w io.Writer, heading string, lines []string) 
 	if more := len(lines) - maxListedLines; more > 1 && !o.dryRun {
 		lines = append(lines[:maxListedLines], fmt.Sprintf("and %d more", more))
 	}
-	fmt.Fprintln(w, heading)
+	fmt.Fprint(w, feed.WrapLine(w, heading))
 	for _, line := range lines {
-		fmt.Fprintln(w, "  "+report.Clean(line))
+		fmt.Fprint(w, feed.WrapLine(w, "  "+report.Clean(line)))
 	}
+}
+
+// warn writes a paragraph to standard error.
+func (o *approveOptions) warn(text string) {
+	fmt.Fprint(o.ErrOut, feed.WrapLine(o.ErrOut, report.Clean(text)))
 }
 
 func describeRecord(r approvalRecord) string {

@@ -1,7 +1,6 @@
 package approve
 
 import (
-	"fmt"
 	"path/filepath"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -9,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // warnOfSharedChart warns if dir belongs to a chart with several releases. Each would deliver
@@ -28,8 +26,8 @@ func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
 	default:
 		return
 	}
-	fmt.Fprintln(o.ErrOut, report.Clean("warning: the chart "+chart+" "+problem+
-		" would apply the same approval ConfigMap: keep the approvals in a folder that only one HelmRelease or Application reads"))
+	o.warn("warning: the chart " + chart + " " + problem +
+		" would apply the same approval ConfigMap: keep the approvals in a folder that only one HelmRelease or Application reads")
 }
 
 // releasesOf names the HelmReleases and Applications that render a template in the chart's folder. A

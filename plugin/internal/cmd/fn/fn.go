@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
@@ -13,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -107,6 +109,9 @@ func (o *fnOptions) Run(ctx context.Context) error {
 		if err := call.write(o.Out, o.Variables.Mask, doc, code == cli.ExitOK); err != nil {
 			return err
 		}
+	}
+	if lines != "" {
+		lines = feed.WrapLines(o.ErrOut, strings.TrimSuffix(lines, "\n"))
 	}
 	if _, err := io.WriteString(o.ErrOut, lines); err != nil {
 		return err

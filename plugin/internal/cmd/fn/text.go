@@ -22,15 +22,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 		lines = append(lines, report.Clean("Verdict: "+verdict))
 	}
 
-	for _, f := range doc.Findings() {
-		if f.Suppressed != nil {
-			continue
-		}
-		lines = append(lines, report.Clean(c.findingLine(f)))
-		if fix := fixOf(f); fix != "" && !c.blocksForLackOfBase(f) {
-			lines = append(lines, "  fix: "+report.Clean(fix))
-		}
-	}
+	lines = append(lines, c.findingLines(doc.Findings())...)
 	for _, s := range c.infoResults {
 		lines = append(lines, report.Clean(s.line()))
 	}
@@ -46,7 +38,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 	if n := len(doc.Approve); n > 0 && c.hasBase() {
 		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
 		if c.settings.ApprovalsDir == "" {
-			lines = append(lines, "then list the file that it writes under resources, because the function reads approvals from the build")
+			lines = append(lines, "that command will also list the file that it writes under resources, so commit the kustomization too")
 		}
 	}
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
@@ -78,20 +70,52 @@ func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (strin
 	return "", notes
 }
 
+// findingLines lists the findings that are not suppressed. Those of one rule that have the same fix stand together,
+// and the fix follows the last of them.
+func (c *invocation) findingLines(findings []*model.Finding) []string {
+	type advice struct{ rule, fix string }
+	adviceOf := func(f *model.Finding) advice {
+		if c.blocksForLackOfBase(f) { // The verdict has the fix.
+			return advice{rule: f.Rule}
+		}
+		return advice{f.Rule, fixOf(f)}
+	}
+
+	var lines []string
+	for _, same := range lists.GroupBy(lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed == nil }), adviceOf) {
+		lines = append(lines, lists.Map(same, c.findingLine)...)
+		if fix := adviceOf(same[0]).fix; fix != "" {
+			lines = append(lines, "  fix: "+report.Clean(fix))
+		}
+	}
+	return lines
+}
+
+// findingLine begins with the severity, the rule and the object, which it names only once:
+//
+//	error topology/version-syntax Cluster clusters/prod (prod.yaml) spec.topology.version: MESSAGE
+//	error rollout/not-allowed NodePool clusters/web would replace 3 machines ... (pools.yaml, spec.release.image)
 func (c *invocation) findingLine(f *model.Finding) string {
-	parts := []string{string(f.Severity), f.Rule}
+	rule, message := string(f.Severity)+" "+f.Rule, wording.QualifiedMessage(f)
+	object, file := document.About(f.Object, ""), ""
 	if f.Object != nil {
-		parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
-		if file := c.sourceFiles.of(f.Object); file != nil {
-			parts = append(parts, "("+file.Path+")")
+		if source := c.sourceFiles.of(f.Object); source != nil {
+			file = source.Path
 		}
 	}
-	for _, part := range []string{modulePosition(f), f.Subject, f.Field} {
-		if part != "" {
-			parts = append(parts, part)
-		}
+
+	subject := document.SubjectUnlessInMessage(f)
+	if f.Object != nil && strings.HasPrefix(message, object) && wording.Mentions(message, object) {
+		return report.Clean(display.JoinNonEmpty(" ", rule, message, inParentheses(display.JoinNonEmpty(", ", file, subject, f.Field))))
 	}
-	return strings.Join(parts, " ") + ": " + wording.QualifiedMessage(f)
+	return report.Clean(display.JoinNonEmpty(" ", rule, modulePosition(f), subject, inParentheses(file), f.Field) + ": " + message)
+}
+
+func inParentheses(text string) string {
+	if text == "" {
+		return ""
+	}
+	return "(" + text + ")"
 }
 
 // giveValues is the advice for a variable without a value.
