@@ -91,7 +91,7 @@ func (req *Request) addGateNotes(doc *report.Check, c *comparison, evaluation *e
 func (req *Request) approveCommands(c *comparison, evaluation *evaluate.Result) []string {
 	a := c.approvals
 	if req.runsFromCommandLine() {
-		return []string{a.approveCommand(slices.Concat(req.argsForApprove(c), req.namesForApprove(evaluation))...)}
+		return []string{a.approveCommand(slices.Concat(req.argsForApprove(c), req.namesForApprove(c.change, evaluation))...)}
 	}
 	digests := lists.Map(evaluation.Gate.Pending, func(s approval.Subject) string { return shell.Quote(s.ID + "@" + s.Entry().Digest) })
 	lastCommit := []string{"-f", ".", "--base-ref", "HEAD~1"}

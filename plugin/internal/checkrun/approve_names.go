@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -24,7 +26,7 @@ const (
 // author may have their charts, and approve would then not see what this run asks for:
 //
 //	kubectl rollout-pin approve --base-ref main --fetch HelmRelease/tools/agent '*' --reason 'WHY'
-func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
+func (req *Request) namesForApprove(change *pipeline.Change, evaluation *evaluate.Result) []string {
 	unknown := lists.Filter(evaluation.Findings, evaluate.ReportsUnknownEffect)
 	if len(unknown) == 0 || !req.CanRunAgain() {
 		return nil
@@ -35,7 +37,7 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 
 	// An unchanged release can be the cause too, as when it has the NodePools of an edited HostedCluster.
 	hasOtherCause := slices.ContainsFunc(unknown, func(f model.Finding) bool {
-		return !reportsPossibleDeletion(f) && !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
+		return !reportsPossibleDeletion(f) && !isAboutDeletedObject(f, change) && !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
 	})
 	if all := req.quotedUnitNames(missing); hasOtherCause && (req.Policy.options.Fetch || len(all)-len(names) <= maxUnchangedNames) {
 		names = all
@@ -53,6 +55,18 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 // reportsPossibleDeletion is true for a pool that may be pruned, which approve sees with any charts.
 func reportsPossibleDeletion(f model.Finding) bool {
 	return f.Fix != nil && slices.ContainsFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyKeepPool })
+}
+
+// isAboutDeletedObject is true for an object such as the AWSCluster that remains of a deleted Cluster. It is false
+// for a ConfigMap, Secret or Namespace, whose users may be in any chart.
+func isAboutDeletedObject(f model.Finding, change *pipeline.Change) bool {
+	if f.Object == nil || f.Object.Reference().Group == "" {
+		return false
+	}
+	return slices.ContainsFunc(change.Scopes, func(scope *pipeline.Scope) bool {
+		o := scope.Outcome(f.Object.Reference())
+		return o != nil && o.Action >= apply.MayDelete && len(o.RenderedInHead) == 0
+	})
 }
 
 // quotedUnitNames leaves out a name that has a secret, or that approve would take for POOL@DIGEST.

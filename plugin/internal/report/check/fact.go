@@ -62,10 +62,15 @@ func (f Fact) PlacesText(format func(model.Position) string) string {
 	if len(f.Places) == 0 {
 		return ""
 	}
+	return "(" + f.PlaceList(format) + ")"
+}
+
+// PlaceList is PlacesText without the parentheses.
+func (f Fact) PlaceList(format func(model.Position) string) string {
 	if len(f.Places) <= shownExamples {
-		return "(" + strings.Join(lists.Map(f.Places, format), ", ") + ")"
+		return strings.Join(lists.Map(f.Places, format), ", ")
 	}
-	return "(" + format(f.Places[0]) + " and " + display.Count(len(f.Places)-1, "other place") + ")"
+	return format(f.Places[0]) + " and " + display.Count(len(f.Places)-1, "other place")
 }
 
 // firstFacts keeps limit lines, and counts the others. Limit 0 keeps all.
@@ -86,4 +91,35 @@ func causeLimit(style display.Style) int {
 		return 0
 	}
 	return 2 * style.Limit
+}
+
+// withSharedPlaceOnce moves the place that many facts share to a line of its own. The upgrade of a chart, for example,
+// is the one edit behind all changed fields. The facts are returned as they are if their places differ.
+func withSharedPlaceOnce(facts []Fact) []Fact {
+	placed := lists.Filter(facts, func(f Fact) bool { return len(f.Places) > 0 })
+	if len(placed) <= shownExamples {
+		return facts
+	}
+	source := Fact{Label: "source", Places: placed[0].Places}
+	for _, f := range placed {
+		if !slices.Equal(f.Places, source.Places) {
+			source.Places = withoutTemplates(source.Places)
+			if !slices.Equal(withoutTemplates(f.Places), source.Places) {
+				return facts
+			}
+		}
+	}
+
+	source.Text = source.PlaceList(document.Place)
+	return append(lists.Map(facts, func(f Fact) Fact {
+		f.Text, f.Places = strings.TrimSuffix(f.Text, " "+f.PlacesText(document.Place)), nil
+		return f
+	}), source)
+}
+
+func withoutTemplates(places []model.Position) []model.Position {
+	return lists.Distinct(lists.Map(places, func(at model.Position) model.Position {
+		at.Template = ""
+		return at
+	}))
 }

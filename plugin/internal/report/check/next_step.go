@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
@@ -19,6 +20,16 @@ type Step struct {
 	Edits         []string
 	// AcceptCommands each accept some errors as mistaken. A step has these in place of a Command.
 	AcceptCommands []string
+	// Guide is the address of a page that describes the step, or "".
+	Guide string
+}
+
+// textWithGuide is for a format without links.
+func (s Step) textWithGuide() string {
+	if s.Guide == "" {
+		return s.Text
+	}
+	return s.Text + " See " + s.Guide
 }
 
 // NextSteps returns what the user should do: the safe remedy of whatever blocks the change, then the planned
@@ -40,7 +51,20 @@ func NextSteps(d *Check, style display.Style) []Step {
 		texts = append(texts, "Supply the input of each check that was not evaluated, because requireComplete or --require-complete fails the run without it.")
 	}
 	steps := lists.FilterMap(texts, func(text string) (Step, bool) { return Step{Text: text}, text != "" })
-	return slices.Concat(steps, edits, acceptance, d.approvalSteps())
+	return slices.Concat(steps, v.deletionOrderSteps(), edits, acceptance, d.approvalSteps())
+}
+
+// deletionOrderSteps gives the safe order if the change prunes a Cluster together with its infrastructure.
+func (v *Verdict) deletionOrderSteps() []Step {
+	clusters := lists.Distinct(lists.FilterMap(v.Impact[Deleted], func(r rollout.Rollout) (string, bool) { return OwnerName(r), r.PrunedAtOnce }))
+	if len(clusters) == 0 {
+		return nil
+	}
+	return []Step{{
+		Text: "To delete " + display.Some(clusters, shownExamples) + ", first remove only the manifest of the Cluster, and the rest once the Cluster is gone. " +
+			"That takes two changes, but pruning everything at once can leave cloud resources behind.",
+		Guide: project.FileURL("docs/guides/flux.md") + "#delete-a-cluster",
+	}}
 }
 
 // needsCorrection reports whether a finding is an error whose block has its fix. The gate's advice has its own steps.
@@ -108,7 +132,7 @@ func writeNext(p *display.Page, d *Check) {
 		p.Heading("Next")
 	}
 	for _, step := range steps {
-		p.Line(p.Wrap(display.Clean(step.Text), "  ", "  "))
+		p.Line(p.Wrap(display.Clean(step.textWithGuide()), "  ", "  "))
 		for i, edit := range step.Edits {
 			p.Line(p.Wrap(display.Clean(edit), "    "+strconv.Itoa(i+1)+". ", "       "))
 		}

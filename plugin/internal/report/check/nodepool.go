@@ -87,7 +87,7 @@ func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 			size = display.Count(*n.Machines, "machine")
 		}
 		return "rolls " + size + " (" + n.How + ")"
-	case n.Rolls == nodepool.No && n.Change == "create":
+	case isCreated(n):
 		return "is created"
 	case n.Rolls == nodepool.No:
 		return "does not roll" + proviso
@@ -96,6 +96,9 @@ func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 	}
 	return "may roll"
 }
+
+// isCreated is false for a new NodePool that is refused, or whose effect is unknown.
+func isCreated(n predict.Change) bool { return n.Rolls == nodepool.No && n.Change == "create" }
 
 // reasonWithPlace returns one of the reasons of a NodePool, with the file and line of its first edit.
 // Reasons[index] is the sentence for Effects[index].

@@ -175,7 +175,7 @@ func writeSections(p *display.Page, sections []Section) {
 	}
 }
 
-// CreatedLines names the new Clusters that are accepted, and the new pools of existing Clusters.
+// CreatedLines names the new Clusters that are accepted, the new pools of existing Clusters, and the new NodePools.
 func CreatedLines(d *Check) []string {
 	var clusters, pools []string
 	for _, s := range ClusterSummaries(d) {
@@ -187,6 +187,11 @@ func CreatedLines(d *Check) []string {
 			for _, r := range lists.Filter(s.Rollouts, isNew) {
 				pools = append(pools, fullName(r)+poolNotesSuffix(r))
 			}
+		}
+	}
+	for _, pool := range NodePools(d) {
+		if isCreated(pool.NodePool()) {
+			pools = append(pools, NodePoolName(pool)+poolNotesSuffix(*pool.Rollout))
 		}
 	}
 	var out []string

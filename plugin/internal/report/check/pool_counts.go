@@ -45,7 +45,8 @@ func machinesInPoolsText(list []rollout.Rollout) string {
 	}
 
 	text := PoolCountText(list)
-	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || r.IsCluster() }
+	// A control plane does not name its Cluster, so without that manifest the Clusters cannot be counted.
+	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || r.IsCluster() || r.Cluster == "" }
 	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
 		text += " of " + display.Count(clusters, "Cluster")
 	}

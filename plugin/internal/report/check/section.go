@@ -51,14 +51,14 @@ func (s Section) Facts(c document.Context) []Fact {
 	var facts []Fact
 	if !s.isScaleDown && s.omittedCauses == 0 {
 		trace := s.traceCauses(c)
-		facts = slices.Concat(
+		facts = withSharedPlaceOnce(slices.Concat(
 			firstFacts(trace.edits, causeLimit(c.Style)),
 			firstFacts(trace.carriers, limit),
 			firstFacts(trace.differences, causeLimit(c.Style)),
 			firstFacts(effectExamples(trace.effects), limit),
 			firstFacts(trace.newNames, causeLimit(c.Style)),
 			firstFacts(trace.remarks, causeLimit(c.Style)),
-		)
+		))
 		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
 			facts = append(facts, Fact{Label: "source", Text: places})
 		}

@@ -69,16 +69,14 @@ func mainEditOf(r rollout.Rollout) mainEdit {
 
 // lines follows the cause from the edit to the machine templates. Only -o wide has every detail.
 func (c sharedCause) lines(style display.Style) []string {
-	var lines []string
+	var facts []Fact
 	if c.edit.text != "" {
-		lines = append(lines, display.Clean(c.edit.text+document.PlaceSuffix(c.edit.at)))
+		facts = append(facts, factAt(c.edit.text, c.edit.at))
 	}
 	if c.edit.via != "" && (style.Wide || !c.edit.viaRepeatsText) {
-		lines = append(lines, "through "+display.Clean(c.edit.via))
+		facts = append(facts, Fact{Text: "through " + c.edit.via})
 	}
-	for _, f := range firstFacts(c.editsAfterFirst(), causeLimit(style)) {
-		lines = append(lines, display.Clean(f.Text))
-	}
+	facts = append(facts, firstFacts(c.editsAfterFirst(), causeLimit(style))...)
 
 	examples := effectExamples(lists.FlatMap(c.pools, func(r rollout.Rollout) []templateEffect {
 		return templateEffects(r, r.Edits())
@@ -88,9 +86,17 @@ func (c sharedCause) lines(style display.Style) []string {
 		effects = display.FirstFew(effects, shownExamples)
 	}
 	for _, text := range effects {
-		lines = append(lines, "template: "+display.Clean(text))
+		facts = append(facts, Fact{Label: "template", Text: text})
 	}
-	return append(lines, lists.Map(c.templateDifferenceTexts(style), display.Clean)...)
+	facts = withSharedPlaceOnce(append(facts, c.templateDifferenceFacts(style)...))
+	return lists.Map(facts, func(f Fact) string { return display.Clean(display.JoinNonEmpty(": ", f.Label, f.Text)) })
+}
+
+// factAt returns a line that ends with its place, if it has one.
+func factAt(text string, at model.Position) Fact {
+	f := newFact(document.Context{}, text, at)
+	f.Text = display.JoinNonEmpty(" ", text, f.PlacesText(document.Place))
+	return f
 }
 
 // editsAfterFirst describes the further causes of the pools.
@@ -104,20 +110,20 @@ func (c sharedCause) editsAfterFirst() []Fact {
 	}))
 }
 
-// templateDifferenceTexts is for an edit that points the pools to another machine template. The new name
+// templateDifferenceFacts is for an edit that points the pools to another machine template. The new name
 // says little, so it lists how the two templates differ.
-func (c sharedCause) templateDifferenceTexts(style display.Style) []string {
+func (c sharedCause) templateDifferenceFacts(style display.Style) []Fact {
 	all := templateDifferences(c.pools[0])
 	shown := all
 	if limit := causeLimit(style); limit > 0 {
 		shown = all[:min(len(all), limit)]
 	}
 
-	out := lists.Map(shown, func(difference rollout.Cause) string {
-		return "in " + strings.Join(difference.Via, ", ") + ": " + difference.Describe() + document.PlaceSuffix(difference.Position)
+	out := lists.Map(shown, func(difference rollout.Cause) Fact {
+		return factAt("in "+strings.Join(difference.Via, ", ")+": "+difference.Describe(), difference.Position)
 	})
 	if more := len(all) - len(shown); more > 0 {
-		out = append(out, "and "+display.Count(more, "more difference")+" in the template")
+		out = append(out, Fact{Text: "and " + display.Count(more, "more difference") + " in the template"})
 	}
 	return out
 }

@@ -62,6 +62,8 @@ type Verdict struct {
 	deletionsUnchecked  bool
 	breaksBuild         bool
 	hasUnrenderablePart bool
+	// warningsOfPass counts the warnings that are not suppressed. It is 0 if the run fails.
+	warningsOfPass int
 
 	// poolsDependingOnPins are the pools whose answer assumes that a per-pool Kubernetes version is honored.
 	poolsDependingOnPins []string
@@ -120,6 +122,9 @@ func (d *Check) computeVerdict() *Verdict {
 		} else {
 			v.scaledDown += p.ScaledDown
 		}
+	}
+	if v.run.actual.Status == coverage.Passed || coverage.PolicyOf(d).ReportOnly {
+		v.warningsOfPass = len(lists.Filter(findings, func(f *model.Finding) bool { return f.Severity == model.Warning && f.Suppressed == nil }))
 	}
 	v.pending = d.pendingApprovals(pools)
 	v.nodePoolEffects = nodePoolEffectsOf(pools)

@@ -21,7 +21,15 @@ func (v *Verdict) withOutcome(describePools func([]rollout.Rollout) string) stri
 	if v.run.actual.Status == coverage.Passed {
 		words.mayRoll = "machines may roll: "
 	}
-	return v.outcome + ": " + display.JoinNonEmpty("; ", v.otherFailuresText(), cmp.Or(v.summary(words), "no pool was compared"))
+	return v.outcome + ": " + display.JoinNonEmpty("; ", v.otherFailuresText(), cmp.Or(v.summary(words), "no pool was compared"), v.warningsText())
+}
+
+// warningsText counts the warnings of a run that passes, because beside a green check people read only the verdict.
+func (v *Verdict) warningsText() string {
+	if v.warningsOfPass == 0 {
+		return ""
+	}
+	return "see " + display.Count(v.warningsOfPass, "warning")
 }
 
 const unknownWhetherRolls = "unknown whether anything rolls, because "

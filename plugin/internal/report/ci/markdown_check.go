@@ -68,7 +68,11 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	}
 	var advice, acceptance, commands []string
 	for _, step := range steps {
-		text := "\n" + escapeMarkdown(shortenStep(step.Text)) + "\n"
+		text := "\n" + escapeMarkdown(shortenStep(step.Text))
+		if step.Guide != "" {
+			text += " See [the guide](" + step.Guide + ")."
+		}
+		text += "\n"
 		if len(step.Edits) > 0 { // Some renderers begin a list only after a blank line.
 			text += "\n"
 		}

@@ -13,10 +13,11 @@ import (
 
 func TestQuotedCodeIsShownAsCode(t *testing.T) {
 	for text, want := range map[string]string{
-		"run `kubectl get md -A`, then `a` `b`.": "run `kubectl get md -A`, then `a` `b`.",
-		"`a|b` ends no cell":                     "\\`a\\|b\\` ends no cell",
-		"`a`@team joins no span":                 "\\`a\\``@team` joins no span",
-		"one ` stays":                            "one \\` stays",
+		"run `kubectl get md -A`, then `a` `b`.":    "run `kubectl get md -A`, then `a` `b`.",
+		"`a|b` ends no cell":                        "\\`a\\|b\\` ends no cell",
+		"`a`@team joins no span":                    "\\`a\\``@team` joins no span",
+		"one ` stays":                               "one \\` stays",
+		"give --source https://example.com/a=PATH.": "give --source `https://example.com/a=PATH`.",
 	} {
 		assert.Equal(t, want, escapeMarkdown(text))
 	}

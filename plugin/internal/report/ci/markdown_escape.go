@@ -29,8 +29,9 @@ func escapePlain(s string) string {
 	var out strings.Builder
 	end := 0
 	for _, span := range autolink.FindAllStringIndex(s, -1) {
-		out.WriteString(markdownEscapes.Replace(s[end:span[0]]) + "`" + s[span[0]:span[1]] + "`")
-		end = span[1]
+		word := strings.TrimRight(s[span[0]:span[1]], ".:") // That punctuation belongs to the sentence.
+		out.WriteString(markdownEscapes.Replace(s[end:span[0]]) + "`" + word + "`")
+		end = span[0] + len(word)
 	}
 	return out.String() + markdownEscapes.Replace(s[end:])
 }

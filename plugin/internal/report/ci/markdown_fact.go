@@ -42,7 +42,9 @@ func factWithCode(f check.Fact) string {
 			replace(match[1]+" -> "+match[2], codeSpan(match[1])+" → "+codeSpan(match[2]))
 		}
 	}
-	replace(f.PlacesText(document.Place), f.PlacesText(placeWithCode))
+	if !replace(f.PlacesText(document.Place), f.PlacesText(placeWithCode)) {
+		replace(f.PlaceList(document.Place), f.PlaceList(placeWithCode)) // The line "source" has only places.
+	}
 	return out.String() + escapeMarkdown(rest)
 }
 

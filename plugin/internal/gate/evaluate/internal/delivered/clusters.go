@@ -1,9 +1,14 @@
 package delivered
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -85,4 +90,21 @@ func hasNodePools(scope *pipeline.Scope, cluster model.Reference) bool {
 		}
 	}
 	return false
+}
+
+// prunesWithInfrastructure reports whether a Cluster leaves git together with its infrastructure cluster. It is false
+// for the objects of a chart, which the user cannot remove one by one.
+func prunesWithInfrastructure(scope *pipeline.Scope, cluster model.Reference) bool {
+	isPrunedManifest := func(ref model.Reference) bool {
+		o := scope.Outcome(ref)
+		if o == nil || o.Action != apply.Delete || len(o.RenderedInHead) > 0 {
+			return false
+		}
+		return !slices.ContainsFunc(o.RenderedInBase, func(m target.DeliveredObject) bool {
+			return m.Origin.Template != "" || m.Unit.Kind == manifest.HelmRelease.Kind
+		})
+	}
+	return isPrunedManifest(cluster) && slices.ContainsFunc(kinds.Parts(syncplan.LastManifest(scope.Outcome(cluster))), func(p kinds.Part) bool {
+		return p.Role == kinds.InfrastructureCluster && isPrunedManifest(p.Reference)
+	})
 }

@@ -15,17 +15,21 @@ import (
 // markDeleted overrides the verdict of a pool whose machines a sync certainly deletes, as by pruning its Cluster.
 func markDeleted(pool verdict.Pool, cause deletion) {
 	why := cause.why
-	isOwnerOfPool := cause.object.Kind != pool.Kind
-	goesWithNamespaceOrCRD := cause.object.DeletedWithContainer()
-	if isOwnerOfPool && !goesWithNamespaceOrCRD {
+	if cause.isOfOwner(pool) {
 		phrase := ownerDeleted
 		if pool.Unpruned {
 			phrase.Text = "%s %s is removed: %s"
 		}
 		why = phrase.With(cause.object.Kind, cause.object.Name, why)
 	}
-	pool.Because = deletionCause(cause.object, why)
+	pool.Because = deletionCause(cause.object, why.String())
 	pool.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why, Edits: pool.Because})
+}
+
+// isOfOwner reports whether the reason is about another object than the pool, such as its Cluster, and so must be
+// preceded by that object's name. The reason for a deleted Namespace or CRD names its object itself.
+func (d deletion) isOfOwner(pool verdict.Pool) bool {
+	return d.object.Kind != pool.Kind && !d.object.DeletedWithContainer()
 }
 
 // ownerDeleted is for a pool that is deleted with another object, such as its Cluster. Baselines store
@@ -38,7 +42,12 @@ var ownerDeleted = wording.Phrase{
 // markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
 // anyway, unless that is about a rollout which began before this change (UnderWay).
 func markMayBeDeleted(pool verdict.Pool, cause deletion) {
-	revised := verdict.Revision{Rolls: pool.Rolls, How: pool.How, Reason: cause.why, Edits: deletionCause(cause.object, cause.why)}
+	// Baselines store the key of the reason, so only the text of the cause names the object.
+	why := cause.why.String()
+	if owner := cause.object.Kind + " " + cause.object.Name; cause.isOfOwner(pool) && !wording.Mentions(why, owner) {
+		why = owner + ": " + why
+	}
+	revised := verdict.Revision{Rolls: pool.Rolls, How: pool.How, Reason: cause.why, Edits: deletionCause(cause.object, why)}
 	needsApproval := pool.Rolls == rollout.Yes && gate.NeedsApproval(*pool.Rollout)
 	failsGate := pool.Rolls == rollout.Refused || needsApproval
 	if !failsGate || pool.UnderWay {
@@ -70,7 +79,7 @@ func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []mode
 
 // deletionCause points at the HelmRelease or Kustomization if the change removes that, or else at the
 // last place of the object's manifest.
-func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
+func deletionCause(o *apply.Outcome, why string) []rollout.Cause {
 	last := syncplan.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
 	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
@@ -80,5 +89,5 @@ func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
 			at = applier.Position()
 		}
 	}
-	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why.String()}}}
+	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why}}}
 }

@@ -49,6 +49,7 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
 		case deletion.isCertain():
 			p.Unpruned = unpruned != nil
+			p.PrunedAtOnce = prunesWithInfrastructure(mgmt.Scope, verdict.ClusterOf(p.Rollout))
 			markDeleted(p, deletion)
 		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)
