@@ -122,12 +122,13 @@ func (n *node) isMissingForRealTool(name string) bool {
 		return true // Flux and Argo CD see only what is committed
 	}
 	// Without a controller, the build may run in a checkout that has the files that git ignores.
-	return !g.gitIgnores(name)
+	return !g.GitIgnores(name)
 }
 
 type ignoredKey string
 
-func (g *Graph) gitIgnores(name string) bool {
+// GitIgnores reports whether the repository's own rules ignore a path.
+func (g *Graph) GitIgnores(name string) bool {
 	if g.GitDir == "" {
 		return false
 	}

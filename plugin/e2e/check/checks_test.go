@@ -221,7 +221,8 @@ func TestChecksExplainThePoolsOfACluster(t *testing.T) {
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
 	// The server does not convert the status, so the pool seems to roll. Then only a Machine without an instance needs its Secret.
-	server.Add(t, strings.Replace(fixture.Read(t, dump), "    phase: Running\n    nodeRef:\n      name: workers-3\n", "", 1))
+	// A rolling update would remove that Machine.
+	server.Add(t, strings.NewReplacer("    phase: Running\n    nodeRef:\n      name: workers-3\n", "", "type: RollingUpdate", "type: OnDelete").Replace(fixture.Read(t, dump)))
 
 	args := "-f " + dump + " --base live --now 2026-09-20T10:30:00Z --kubeconfig " + server.Kubeconfig(t, "", "hub")
 	assert.NotContains(t, failingRules(t, "", args), rule)

@@ -552,6 +552,22 @@ func TestABrokenAddOnHidesNoDeletion(t *testing.T) {
 	}
 }
 
+func TestABuildErrorDoesNotAdviseAddingAnIgnoredFile(t *testing.T) {
+	enterHistory(t, fluxFleet.and(edits{
+		".gitignore":                "secret.yaml\n",
+		"hub/kustomization.yaml":    listing("flux-system", "pools.yaml", "add-on.yaml"),
+		"hub/add-on.yaml":           fluxUnit("add-on", "./add-on", ""),
+		"add-on/kustomization.yaml": listing("account.yaml"),
+		"add-on/account.yaml":       account,
+	}))
+	edits{"add-on/kustomization.yaml": listing("account.yaml", "secret.yaml")}.write(t)
+
+	got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--no-rollout")
+
+	assert.Contains(t, got.Stdout+got.Stderr, "git ignores that file")
+	assert.NotContains(t, got.Stdout+got.Stderr, "add the file")
+}
+
 func TestAMissingDependencyOfAnAddOnPasses(t *testing.T) {
 	release := `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease

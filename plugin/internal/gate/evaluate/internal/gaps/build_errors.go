@@ -73,7 +73,10 @@ func (f *finder) errorFor(u *target.Unit, gap render.Gap) error {
 // gap's own advice does not fit a unit that built before, because ignoring a file or dropping an entry would hide or
 // delete its pools.
 func repairHint(u *target.Unit, gap render.Gap) string {
-	if _, ok := errors.AsType[*render.MissingFileError](gap.Err); ok {
+	if missing, ok := errors.AsType[*render.MissingFileError](gap.Err); ok {
+		if u.Graph().GitIgnores(missing.Name) { // It is often a secret, which must not be committed.
+			return "; git ignores that file, so deliver its objects in another way"
+		}
 		return "; correct the path, or add the file"
 	}
 	if gap.Cause == render.RejectsValues && u.Definition != nil {
