@@ -38,13 +38,19 @@ func TestAnEditBesideATokenInAFile(t *testing.T) {
 	}
 }
 
+func TestAFileWithAHostAfterAPasswordFails(t *testing.T) {
+	head := sideOfScriptFile("mount user:TOKEN@host")
+	findings := model.Run([]model.Rule[*Comparison]{inseparableSecretRule}, &Comparison{Base: head, Head: head}).Findings
+	require.Len(t, findings, 1)
+	assert.Contains(t, findings[0].Message, "join.sh")
+}
+
 func TestNotesAboutFiles(t *testing.T) {
 	for _, tt := range []struct {
 		name     string
 		head     *Side
 		wantNote string
 	}{
-		{"a host after a password", sideOfScriptFile("mount user:TOKEN@host"), "cannot be separated safely"},
 		{"no text in common", sideOfFiles("one two\nthree", "four"), "may go unnoticed"},
 		{"keys of different length", sideOfFiles(inPEM("PRIVATE KEY", "a"), inPEM("PRIVATE KEY", strings.Repeat("b", 99))), ""},
 	} {

@@ -23,6 +23,10 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 	}
 
 	c := &Comparison{Head: NewSide(Version{Number: version}, nil, outputs), Pinned: &pin, HasPin: true}
+	if unchecked := c.entryNames(Entry.hasInseparableSecret); len(unchecked) > 0 {
+		return fmt.Errorf("the fingerprint is incomplete, because it misses some edits of %s: give each secret there the same dummy value in all bundles",
+			lists.JoinAtMost(unchecked, maxNamedStrings))
+	}
 	got := c.Head.Digests.Fingerprint
 	if unchecked := c.entryNames(Entry.isIncompleteScript); len(unchecked) > 0 {
 		got += " (it misses some edits of " + lists.JoinAtMost(unchecked, maxNamedStrings) + ": give each secret there the same dummy value in all bundles)"

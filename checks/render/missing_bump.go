@@ -21,7 +21,7 @@ var missingBumpRule = model.Rule[*Comparison]{
 }
 
 func checkMissingBump(c *Comparison, out *model.Sink) {
-	noteUncheckedStrings(c, out)
+	noteDroppedDocuments(c, out)
 	noteNewCases(c, out)
 	noteUnequalFields(c, out)
 	noteUnseenChartEdits(c, out)

@@ -14,6 +14,7 @@ const ruleSource = "Ichor's TestRenderVersionMatchesOutput"
 var rules = []model.Rule[*Comparison]{
 	versionUnreadableRule,
 	unequalBundlesRule,
+	inseparableSecretRule,
 	versionLoweredRule,
 	missingBumpRule,
 	stalePinRule,

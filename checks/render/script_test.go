@@ -18,6 +18,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func inBase64(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
@@ -197,7 +198,7 @@ func TestRandomSecretsInAScriptAreNoChange(t *testing.T) {
 	assert.Equal(t, MissingBump, (&Comparison{Base: base, Head: edited}).Verdict())
 }
 
-func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
+func TestWhatCannotBeComparedSafelyIsReported(t *testing.T) {
 	utf16 := func(s string) string { return inBase64(strings.Join(strings.Split(s, ""), "\x00") + "\x00") }
 	for name, texts := range map[string][2]string{
 		"a token in a path":        {"curl https://api/join/aaaa", "curl https://api/join/bbbb"},
@@ -217,10 +218,13 @@ func TestWhatCannotBeComparedSafelyGetsANote(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			head := sideOfTexts(t, Options{}, texts[0], texts[1])
-			notes := notesOf(&Comparison{Base: head, Head: head})
-			require.Len(t, notes, 1)
-			assert.Contains(t, notes[0].Because, "/content of #0")
-			assert.NotContains(t, notes[0].Because, "aaaa")
+			result := model.Run(Rules(), &Comparison{Base: head, Head: head})
+			// An embedded document gets a note, and any other text an error.
+			texts := lists.Map(result.NotEvaluated, func(note model.NotEvaluated) string { return note.Because })
+			texts = append(texts, lists.Map(result.Findings, func(f model.Finding) string { return f.Message })...)
+			require.Len(t, texts, 1)
+			assert.Contains(t, texts[0], "/content of #0")
+			assert.NotContains(t, texts[0], "aaaa")
 		})
 	}
 }

@@ -5,29 +5,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// noteUncheckedStrings adds not-evaluated notes for the scripts and embedded documents in which an edit may go
-// unnoticed, because they contain a secret.
-func noteUncheckedStrings(c *Comparison, out *model.Sink) {
-	note := func(because string, matches func(Entry) bool, how string) {
-		if names := c.entryNames(matches); len(names) > 0 {
-			out.Skip(model.NotEvaluated{ID: "embedded", Because: because + ": " + lists.JoinAtMost(names, maxNamedStrings), How: how})
-		}
+// noteDroppedDocuments adds a not-evaluated note for the embedded documents in which an edit may go unnoticed, because
+// they contain a secret.
+func noteDroppedDocuments(c *Comparison, out *model.Sink) {
+	names := c.entryNames(Entry.isDroppedDocument)
+	if len(names) == 0 {
+		return
 	}
-
-	openDocuments := "set spec.openEmbedded: true in the RenderPin, or use --open-embedded"
+	how := "set spec.openEmbedded: true in the RenderPin, or use --open-embedded"
 	if c.HasPin {
-		openDocuments = "run `render-version pin --open-embedded`, which sets spec.openEmbedded in the RenderPin"
+		how = "run `render-version pin --open-embedded`, which sets spec.openEmbedded in the RenderPin"
 	}
-	isDroppedDocument := func(e Entry) bool { return e.Document && e.scriptDigest() == "" }
-	note("these values are embedded documents that contain a secret, so other changes in them are not detected", isDroppedDocument, openDocuments)
-
-	useDummySecret := "give each secret in them the same dummy value in all renders"
-	if c.HasPin {
-		useDummySecret += ", and then run `render-version pin --allow-unbumped REASON`"
-	}
-	note("the secrets in these scripts or values cannot be separated safely from the other text, so some edits are not checked",
-		func(e Entry) bool { return e.isIncompleteScript() && !isDroppedDocument(e) }, useDummySecret)
+	out.Skip(model.NotEvaluated{
+		ID: "embedded", How: how,
+		Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.JoinAtMost(names, maxNamedStrings),
+	})
 }
+
+func (e Entry) isDroppedDocument() bool { return e.Document && e.scriptDigest() == "" }
 
 // maxNamedStrings is how many strings a note names. No other part of a report lists them.
 const maxNamedStrings = 10

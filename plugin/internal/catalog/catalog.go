@@ -76,15 +76,16 @@ var allRules = sync.OnceValue(func() []model.Meta {
 
 // NotInFunction maps each rule that the KRM function (`fn`) cannot report to the reason.
 var NotInFunction = map[string]string{
-	"render/files-unpinned":    "it is about the files of a folder, and the items are objects",
-	"render/single-bundle":     "the items are always one render, so the warning would be in every build",
-	"render/unequal-bundles":   "it compares several renders of one case, and the items are one",
-	"rollout/applied-twice":    "it compares what two Kustomizations or Applications render, and the items are rendered already",
-	"rollout/chart-not-bumped": "it compares the files of a chart, and the items are rendered already",
-	"rollout/drain-at-risk":    "it reads a workload cluster, and a function has only its items",
-	"rollout/drain-blocked":    "it reads a workload cluster, and a function has only its items",
-	"rollout/gate-weakened":    "it compares the settings of two git revisions, and a function has one configuration",
-	"rollout/unstable-render":  "it renders a chart twice, and the items are rendered already",
+	"render/files-unpinned":     "it is about the files of a folder, and the items are objects",
+	"render/inseparable-secret": "it compares several renders of one case, and the items are one",
+	"render/single-bundle":      "the items are always one render, so the warning would be in every build",
+	"render/unequal-bundles":    "it compares several renders of one case, and the items are one",
+	"rollout/applied-twice":     "it compares what two Kustomizations or Applications render, and the items are rendered already",
+	"rollout/chart-not-bumped":  "it compares the files of a chart, and the items are rendered already",
+	"rollout/drain-at-risk":     "it reads a workload cluster, and a function has only its items",
+	"rollout/drain-blocked":     "it reads a workload cluster, and a function has only its items",
+	"rollout/gate-weakened":     "it compares the settings of two git revisions, and a function has one configuration",
+	"rollout/unstable-render":   "it renders a chart twice, and the items are rendered already",
 }
 
 // Lookup finds a rule by its current or a former id.
