@@ -62,7 +62,7 @@ func TestTagsAsEachControllerReadsThem(t *testing.T) {
 	}
 	s := serve(t, r.ServeHTTP)
 	url := "oci://" + Host(s.URL) + "/charts"
-	for _, c := range []*Client{online(s), New(Options{})} {
+	for _, c := range []*Client{online(s), New(Options{UseCacheInOutage: true})} {
 		assertChart(t, c, url, "1.x", "1.0.0")
 		data, err := c.Chart(t.Context(), url+"/pool", "", "1.x")
 		require.NoError(t, err)
@@ -162,7 +162,7 @@ func TestFiles(t *testing.T) {
 	assert.Equal(t, "first", get(c, "/main/a.yaml"), "both sides get the same")
 	assert.Equal(t, "first", get(online(s), "/v1.0.0/a.yaml"))
 	assert.Equal(t, "second", get(online(s), "/main/a.yaml"))
-	assert.Equal(t, "second", get(New(Options{}), "/main/a.yaml"))
+	assert.Equal(t, "second", get(New(Options{UseCacheInOutage: true}), "/main/a.yaml"))
 
 	local := t.TempDir() + "/copy.yaml"
 	write(t, local, "copy")

@@ -152,7 +152,9 @@ func testChartHost(t *testing.T, h chartHost) {
 		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.0.0", false, ""}}, c.Resolved())
 
 		assertChart(t, online(s), h.url(s), "1.x", "1.1.0")
-		offline := New(Options{})
+		_, err := New(Options{}).Chart(t.Context(), h.url(s), "pool", "1.x")
+		require.ErrorIs(t, err, ErrDisabled, "the cached answer may be outdated")
+		offline := New(Options{UseCacheInOutage: true})
 		assertChart(t, offline, h.url(s), "1.x", "1.1.0")
 		assertChart(t, offline, h.url(s), "1.1.0", "1.1.0")
 		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.1.0", true, ""}}, offline.Resolved())

@@ -50,7 +50,7 @@ type Options struct {
 	OnSlowDownload func(source string)
 	// Outages may be shared with other clients. By default, the client has its own.
 	Outages *Outages
-	// UseCacheInOutage answers a version range or a branch from the cache if its server is down.
+	// UseCacheInOutage answers a version range or a branch from the cache if its server is down, or downloads are off.
 	UseCacheInOutage bool
 }
 

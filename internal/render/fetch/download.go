@@ -9,7 +9,7 @@ import (
 
 // cachedOrDownloaded makes sure that the cache has the content of a request, and returns its digest.
 // An exact version is downloaded once. A mutable reference, such as a branch or a range, is resolved
-// again in every run that may use the network.
+// again in every run. If downloads are off, its cached answer is used only as in an outage.
 //
 // intact verifies cached content. download fetches new content and stores it.
 func (c *Client) cachedOrDownloaded(ctx context.Context, r request, a address, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
@@ -22,12 +22,16 @@ func (c *Client) cachedOrDownloaded(ctx context.Context, r request, a address, i
 	}()
 
 	cached, isCached := c.cache.lookup(r)
-	mustResolveAgain := cached.isMutable() && c.options.Enabled
+	mustResolveAgain := cached.isMutable() && (c.options.Enabled || !c.options.UseCacheInOutage)
 	if isCached && !mustResolveAgain && intact(cached.Digest) {
 		c.recordResolution(r, cached, true)
 		return cached.Digest, nil
 	}
 
+	if isCached && mustResolveAgain && !c.options.Enabled {
+		c.options.Outages.hasCachedAnswer.Store(true)
+		return "", outdatedCacheError{}
+	}
 	if err := c.checkHost(host, a); err != nil {
 		return "", err
 	}
@@ -50,6 +54,15 @@ func (c *Client) cachedOrDownloaded(ctx context.Context, r request, a address, i
 	}
 	return "", c.recordFailure(r, err)
 }
+
+// outdatedCacheError is ErrDisabled for a range or a branch that the cache has.
+type outdatedCacheError struct{}
+
+func (outdatedCacheError) Error() string {
+	return "the cached copy may be outdated; run with --fetch, or give a local copy with --source URL=PATH"
+}
+
+func (outdatedCacheError) Unwrap() error { return ErrDisabled }
 
 // runDownload calls download within the limits on time and concurrency, and caches its result.
 func (c *Client) runDownload(ctx context.Context, r request, download func(context.Context) (cacheEntry, error)) (cacheEntry, error) {

@@ -75,7 +75,7 @@ func TestGitRefs(t *testing.T) {
 	s := serve(t, u.handler)
 	url := s.URL + "/fleet.git"
 	local := New(Options{Local: map[string]string{s.URL + "/fleet": u.dir}})
-	for _, c := range []*Client{local, online(s), New(Options{})} {
+	for _, c := range []*Client{local, online(s), New(Options{UseCacheInOutage: true})} {
 		for ref, want := range map[string]string{"v1.0.0": "one", two: "two", two[:8]: "two", "semver:^1": "three", "1.*": "three", "main": "four", "": "four"} {
 			assertRevision(t, c, url, ref, want)
 		}

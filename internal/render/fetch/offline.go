@@ -13,6 +13,6 @@ func IsOffline(ctx context.Context) bool { return ctx.Value(offlineKey{}) != nil
 // newOffline returns a separate client, so that its failures are not memoized for requests that may download.
 func (c *Client) newOffline() *Client {
 	options := c.options
-	options.Enabled = false
+	options.Enabled, options.UseCacheInOutage = false, true
 	return New(options)
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// Suppose that a HelmRelease asks for version 1.x, the cache has 1.4.0, and the chart's server answers 503.
-// The cluster may get 1.5.0. That hardly matters for an add-on, so 1.4.0 is used. But an edit of a release
+// Suppose that a HelmRelease asks for version 1.x, the cache has 1.4.0, and the chart's server answers 503, or
+// downloads are off. The cluster may get 1.5.0. That hardly matters for an add-on, so 1.4.0 is used. But an edit of a release
 // with pools could be harmless in 1.4.0 and roll them in 1.5.0, so that edit stays unknown.
 //
 // Only the rendered chart tells these cases apart, so the change is evaluated a second time.
