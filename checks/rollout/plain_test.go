@@ -160,7 +160,7 @@ func TestKubeadmControlPlanes(t *testing.T) {
 		"discovery":            {to: sample.ControlPlane{Config: "{joinConfiguration: {discovery: {tlsBootstrapToken: a}}}"}, want: No},
 		"health check timeout": {to: sample.ControlPlane{Config: "{initConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}, joinConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}}"}, want: No},
 		"an empty list":        {to: sample.ControlPlane{Config: "{files: [], clusterConfiguration: {featureGates: {}}}"}, want: No},
-		"init like join":       {to: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [a]}}"}, want: No},
+		"init like join":       {to: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [a]}}"}, want: Unknown, because: spec + "initConfiguration.skipPhases"},
 		"the first machine alone": {
 			from: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [a]}}"}, to: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [b]}}"},
 			want: Unknown, because: spec + "initConfiguration.skipPhases",

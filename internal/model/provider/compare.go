@@ -30,6 +30,10 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	verdict := k.compareFields(old.Object, changed.Object, vars, now)
 	verdict.Changes = slices.Concat(verdict.Changes, k.addedEmptyLists(changed.Object, vars), k.unknownClusterChanges(old, changed))
 	verdict.Effect = strongestEffect(verdict.Changes)
+	if hold, isEnded := k.endedHold(old, changed); isEnded && verdict.Effect == None {
+		verdict.Changes = append(verdict.Changes, Change{Path: hold.Field, Effect: Unknown, Topic: Bootstrap})
+		verdict.Effect, verdict.EndedHold = Unknown, hold.Message
+	}
 	verdict.OnDelete = k.OnDelete(changed.Object)
 
 	// Once a rollout is certain, doubtful fields no longer matter, and the edits that waited for one are applied.
@@ -38,7 +42,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 		verdict.Ignored = slices.DeleteFunc(verdict.Ignored, func(e IgnoredEdit) bool { return e.Until == NextRollout })
 	}
 	if verdict.Effect != None {
-		verdict.ManualReason = k.manualReplacementReason(vars)
+		verdict.ManualReason = k.holdIn(vars).Message
 	}
 	return verdict
 }
@@ -122,24 +126,32 @@ func strongestEffect(changes []Change) Effect {
 
 // ManualReplacementReason returns why the provider leaves the replacement of a MachinePool's outdated instances
 // to the user, or "" if it does not.
-func (k *Kind) ManualReplacementReason(s State) string {
+func (k *Kind) ManualReplacementReason(s State) string { return k.holdOf(s).Message }
+
+// endedHold returns the hold on replacements that a change ends. Those that waited may then start.
+func (k *Kind) endedHold(old, changed State) (_ Check, isEnded bool) {
+	hold := k.holdOf(old)
+	return hold, hold.Message != "" && k.holdOf(changed).Message == ""
+}
+
+func (k *Kind) holdOf(s State) Check {
 	if len(k.ManualReplacementChecks) == 0 {
-		return ""
+		return Check{}
 	}
 	spec := k.comparedFields(s)
 	vars := variables{self: spec, oldSelf: spec}
 	vars.poolAnnotations, _ = valueAt(s.MachinePool, "metadata.annotations").(Object)
-	return k.manualReplacementReason(vars)
+	return k.holdIn(vars)
 }
 
-// manualReplacementReason returns why the provider leaves the replacement to the user, or "" if it does not.
-func (k *Kind) manualReplacementReason(vars variables) string {
+// holdIn returns the check by which the provider leaves the replacement to the user. It is empty if there is none.
+func (k *Kind) holdIn(vars variables) Check {
 	for _, check := range k.ManualReplacementChecks {
 		if check.applies(vars) {
-			return check.Message
+			return check
 		}
 	}
-	return ""
+	return Check{}
 }
 
 // ruleFor returns the first rule that covers a changed field, or one with the effect Unknown.

@@ -17,6 +17,8 @@ type Verdict struct {
 	Changes []Change
 	// Due is the future time of a rollout that the change schedules.
 	Due time.Time
+	// EndedHold says what kept the provider from replacing instances, if ending that is all that the change does.
+	EndedHold string
 	// OnDelete is true if machines are replaced only when someone deletes them.
 	OnDelete bool
 	// ManualReason says why the controller does not start a rollout by itself, if it does not.

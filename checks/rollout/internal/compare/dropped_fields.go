@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Cluster API v1.10 replaces machines for two fields of the kubeadm configuration that the compiled-in
+// Cluster API v1.10 and v1.11 replace machines for some fields of the kubeadm configuration that the compiled-in
 // release drops or ignores. This file compares them for a pool that would otherwise keep its machines.
 // A pool that rolls anyway gets no further cause, because baselines store a hash of its causes.
 
@@ -26,6 +27,13 @@ type droppedField struct {
 	// ignoredFrom is the first release that replaces no machine for the field.
 	ignoredFrom version.Version
 	equal       func(a, b model.Value) bool
+	// onlyKind, if set, is the one kind in which the field replaces machines. Such a field is compared only within
+	// one API version.
+	onlyKind string
+	// isInV1Beta2 is true if v1beta2 has the field too, so that this API version does not rule the old release out.
+	isInV1Beta2 bool
+	// onlyFirstMachine is true if the field replaces only the machine that ran `kubeadm init`, which may be gone.
+	onlyFirstMachine bool
 }
 
 var (
@@ -45,7 +53,36 @@ var (
 		ignoredFrom: version.ParseOrZero("v1.11.4"),
 		equal:       func(a, b model.Value) bool { return a.Exists() == b.Exists() && durationOf(a) == durationOf(b) },
 	}
+
+	droppedFields = []droppedField{
+		timeoutField,
+		retryJoinField,
+		{
+			paths: []string{"clusterConfiguration.clusterName"}, onlyKind: "KubeadmConfigTemplate", ignoredFrom: firstWithV1Beta2,
+			equal: func(a, b model.Value) bool { return a.Text() == b.Text() },
+		},
+		{
+			paths: []string{"clusterConfiguration.featureGates.ControlPlaneKubeletLocalMode"}, onlyKind: "KubeadmControlPlane",
+			ignoredFrom: version.ParseOrZero("v1.12.0"), isInV1Beta2: true,
+			equal: func(a, b model.Value) bool { return manifest.IsTrue(a) == manifest.IsTrue(b) },
+		},
+		{
+			paths: []string{"initConfiguration"}, onlyKind: "KubeadmControlPlane",
+			ignoredFrom: version.ParseOrZero("v1.12.0"), isInV1Beta2: true, onlyFirstMachine: true,
+			equal: func(a, b model.Value) bool { return maps.Equal(comparedInitFields(a), comparedInitFields(b)) },
+		},
+	}
 )
+
+// comparedInitFields returns the fields of an initConfiguration, without its timeouts and what an API server adds.
+func comparedInitFields(config model.Value) map[string]string {
+	fields := manifest.ScalarsByPath(config)
+	maps.DeleteFunc(fields, func(path, text string) bool {
+		isDefault := path == ".nodeRegistration.imagePullPolicy" && text == "IfNotPresent" || path == ".localAPIEndpoint.bindPort" && text == "0"
+		return isDefault || strings.HasPrefix(path, ".timeouts.") || path == ".apiVersion" || path == ".kind"
+	})
+	return fields
+}
 
 // in returns the field of an object, which may be absent.
 func (f droppedField) in(o *model.Object) model.Value {
@@ -82,7 +119,10 @@ func editedFields(fields []droppedField, old, changed *model.Object) []droppedFi
 	if changed.Kind != "KubeadmControlPlane" && changed.Kind != "KubeadmConfigTemplate" {
 		return nil
 	}
-	return lists.Filter(fields, func(f droppedField) bool { return !f.equal(f.in(old), f.in(changed)) })
+	return lists.Filter(fields, func(f droppedField) bool {
+		isCompared := f.onlyKind == "" || f.onlyKind == changed.Kind && old.APIVersion == changed.APIVersion
+		return isCompared && !f.equal(f.in(old), f.in(changed))
+	})
 }
 
 // droppedFieldEdits are the edits of dropped fields for which the installed release may replace machines.
@@ -95,17 +135,18 @@ type droppedFieldEdits struct {
 // droppedFieldEdits compares the old and the new kubeadm configuration of a pool. related are the objects
 // that the pool is made from in either state, and those that it owns.
 func (m *assessment) droppedFieldEdits(old, changed *model.Object, related []*model.Object) droppedFieldEdits {
-	fields := editedFields([]droppedField{timeoutField, retryJoinField}, old, changed)
+	fields := editedFields(droppedFields, old, changed)
 	if len(fields) == 0 {
 		return droppedFieldEdits{}
 	}
 
 	release := install.ReleaseOf(install.KubeadmControlPlane, m.Base, m.New).Version
 	mayLackV1Beta2 := release.IsZero() || version.Older(release, firstWithV1Beta2, version.CoreOnly)
-	switch {
-	case mayLackV1Beta2 && slices.ContainsFunc(related, showsV1Beta2):
-		return droppedFieldEdits{} // A migration moves one field and drops the other, which is no edit.
-	case release.IsZero():
+	if mayLackV1Beta2 && slices.ContainsFunc(related, showsV1Beta2) {
+		// A migration moves or drops the other fields, which is no edit.
+		fields = lists.Filter(fields, func(f droppedField) bool { return f.isInV1Beta2 })
+	}
+	if release.IsZero() {
 		return droppedFieldEdits{fields: fields}
 	}
 	isCompared := func(f droppedField) bool { return version.Older(release, f.ignoredFrom, version.CoreOnly) }
@@ -133,15 +174,27 @@ func showsV1Beta2(o *model.Object) bool {
 func (e droppedFieldEdits) amend(result outcome, p *pool, strategy string, causes []Cause) outcome {
 	result = result.because(causes)
 	result.machines = nil // An earlier rollout may have counted only some machines.
-	if e.releaseIsKnown {
+	field := e.fields[0]  // It is initConfiguration only if no other field is edited.
+	switch {
+	case e.releaseIsKnown && field.onlyFirstMachine:
+		return result.inDoubt(model.NotEvaluated{
+			ID: "provider",
+			Because: field.paths[0] + " of " + p.title() + " changes, for which the installed Cluster API replaces the machine that ran " +
+				"`kubeadm init`, and it is unknown whether that machine still exists",
+			How: "make the edit after the upgrade to Cluster API " + field.ignoredFrom.String() + ", or together with another rollout",
+		})
+	case e.releaseIsKnown:
 		result.rolls, result.how = Yes, strategy
 		return result
 	}
 
-	field := e.fields[0]
+	replaced := "replaces machines"
+	if field.onlyFirstMachine {
+		replaced = "replaces the first machine"
+	}
 	return result.inDoubt(model.NotEvaluated{
 		ID: "cluster-api-version",
-		Because: field.paths[0] + " of " + p.title() + " changes, which replaces machines before Cluster API " +
+		Because: field.paths[0] + " of " + p.title() + " changes, which " + replaced + " before Cluster API " +
 			field.ignoredFrom.String() + ", and the installed release is unknown",
 		How: "add the Deployment or CoreProvider of Cluster API to the input, or use --base live with a role that may get that Deployment",
 	})

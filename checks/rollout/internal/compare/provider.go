@@ -36,6 +36,8 @@ func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 	switch {
 	case prediction.ManualReason != "":
 		result = result.inDoubt(manualRolloutNote(p.title(), prediction.ManualReason))
+	case prediction.EndedHold != "":
+		result = result.inDoubt(endedHoldNote(p.title(), prediction.EndedHold))
 	case prediction.Effect == provider.Unknown:
 		field := prediction.Changes[0].Path
 		if len(causes) > 0 {
@@ -142,6 +144,13 @@ func manualRolloutNote(pool, reason string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "provider", Because: "the instances of " + pool + " are not replaced automatically: " + reason,
 		How: "drain and replace the instances yourself, one at a time, or enable automatic replacement",
+	}
+}
+
+func endedHoldNote(pool, hold string) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: "provider", Because: "the change ends a hold on " + pool + " (" + hold + "), and it is unknown whether outdated instances wait to be replaced",
+		How: "look in your cloud for instances of the pool that have an older configuration, or keep the hold",
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The compiled-in Cluster API drops the fields that it does not know, so an edit of such a field looks
@@ -29,14 +28,11 @@ type unknownFieldValue struct {
 
 type unknownFieldKey struct{ kind, path string }
 
-// unknownFieldsOf collects the unknown fields in an object's spec. It skips those of a health check,
-// which reach no machine. types caches the fields of Cluster API's Go types, and may be empty.
+// unknownFieldsOf collects the unknown fields in an object's spec. types caches
+// the fields of Cluster API's Go types, and may be empty.
 func unknownFieldsOf(o *model.Object, types FieldNames) unknownFieldValues {
 	u := unknownFieldValues{}
 	for _, v := range types.Unknown(o) {
-		if o.Group() == wellknown.ClusterAPIGroup && strings.Contains(v.Path(), ".healthCheck.") {
-			continue
-		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
 			content, _ := poolspec.Decode(v) // an unreadable object is reported elsewhere
 			isManifest := o.Rendered()       // An API server stores only the fields that its release has.

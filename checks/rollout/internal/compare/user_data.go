@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -143,6 +144,30 @@ func (m *assessment) withUserDataEdits(result outcome, p *pool) outcome {
 		ID:      "provider",
 		Because: "new user data replaces the nodes of " + p.title() + ", and it is unknown whether the edit of " + source.Kind + " " + source.Name + " changes that data",
 		How:     "compare the old and the new value of the key " + edits[0].key + " that the pool's cluster gets",
+	})
+}
+
+// withServiceCIDR amends the outcome of a pool whose NodeadmConfig writes the Cluster's service CIDR into its user data.
+func (m *assessment) withServiceCIDR(result outcome, p *pool) outcome {
+	name := m.clusterIndex.Of(p.new)
+	old, changed := m.oldStore.find(ClusterKind, p.Namespace, name), m.newStore.find(ClusterKind, p.Namespace, name)
+	if old == nil || changed == nil {
+		return result
+	}
+	path := []string{"spec", "clusterNetwork", "services", "cidrBlocks"}
+	e := edit{old: old.Get(path...), new: changed.Get(path...), at: changed.Get(path...)}
+	if slices.Equal(manifest.StringItems(e.old), manifest.StringItems(e.new)) {
+		return result
+	}
+	if !e.new.Present() {
+		e.at = changed.Get("spec")
+	}
+	cause := editedObject{old: old, new: changed}.cause(e)
+	cause.Via = []string{changed.Kind + " " + changed.Namespace + "/" + changed.Name}
+	return result.because(append(result.causes, cause)).inDoubt(model.NotEvaluated{
+		ID:      "provider",
+		Because: "new user data replaces the nodes of " + p.title() + ", and it is unknown whether that data already has the Cluster's new service CIDR",
+		How:     "compare the new CIDR with the one in the user data of the pool's launch template",
 	})
 }
 

@@ -108,7 +108,7 @@ kinds:
     note: the AWS provider ignores the edit until another edit creates a new launch template version
   - effect: none
     fields: [suspendProcesses]
-    note: Removing the field can start replacements that were on hold.
+    note: The effect of ending a suspension of the instance refresh is unknown, because replacements may be waiting.
   - effect: none
     fields: [minSize, maxSize, defaultCoolDown, defaultInstanceWarmup, refreshPreferences,
       capacityRebalance, mixedInstancesPolicy, lifecycleHooks, ignition, Cluster]
