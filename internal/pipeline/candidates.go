@@ -16,6 +16,7 @@ import (
 //
 //	The change edits only the other one     The release is rendered with that, and its pools get verdicts.
 //	It also edits the release, or more      One render cannot show both, so the release gets a gap.
+//	It edits the release's chart            The other one may reach other templates, so the release gets a gap.
 
 // candidatesToRender lists the edited candidates that can take the place of the nearest definitions, because
 // that hides nothing else that the change does.
@@ -63,7 +64,8 @@ func (c *Change) candidateEdits(finder *render.CandidateFinder, head *target.Uni
 	})
 }
 
-// CandidateGaps returns the gaps of the head's units for the edited candidates that were not rendered.
+// CandidateGaps returns the gaps of the head's units for the candidates that were not rendered, if the change edits
+// one of them, or the chart.
 func (c *Change) CandidateGaps() map[*target.Unit][]render.Gap {
 	gaps := map[*target.Unit][]render.Gap{}
 	finder := new(render.CandidateFinder)
@@ -74,6 +76,10 @@ func (c *Change) CandidateGaps() map[*target.Unit][]render.Gap {
 		}
 		if len(edits) > 0 && mayHavePools() {
 			gaps[u] = []render.Gap{candidateGap(u, edits)}
+		} else if chartEdits := c.chartEdits(u); len(chartEdits) > 0 {
+			if others := finder.Alternatives(u.Unit); len(others) > 0 && mayHavePools() {
+				gaps[u] = []render.Gap{alternativesGap(u, others, chartEdits)}
+			}
 		}
 	}
 	return gaps
@@ -81,11 +87,38 @@ func (c *Change) CandidateGaps() map[*target.Unit][]render.Gap {
 
 func candidateGap(u *target.Unit, edits []render.CandidateEdit) render.Gap {
 	definitions := lists.Map(edits, func(e render.CandidateEdit) string { return e.Name.Kind + " " + e.Name.Name + " in " + e.File() })
+	reason := "it reads an object that is defined more than once, and was not rendered with the change of the " + lists.JoinAtMost(definitions, 2)
+	return repeatedNameGap(u, reason, lists.Map(edits, render.CandidateEdit.Digest))
+}
+
+// chartEdits returns a digest for each file of a unit's chart that the change adds, edits or removes.
+func (c *Change) chartEdits(u *target.Unit) []string {
+	if u.OtherSide == nil || !u.Changed() {
+		return nil
+	}
+	return lists.FlatMap([]*target.Unit{u, u.OtherSide}, func(side *target.Unit) []string {
+		return lists.FilterMap(side.InputFiles, func(name string) (string, bool) {
+			f, isChanged := c.Files[name]
+			if !isChanged || !side.IsOnlyChartContent(f.name) {
+				return "", false
+			}
+			return manifest.Hash(f.name, f.head.Tree.ID(f.name)), true
+		})
+	})
+}
+
+func alternativesGap(u *target.Unit, others []render.Alternative, chartEdits []string) render.Gap {
+	definitions := lists.Map(others, func(a render.Alternative) string { return a.Name.Kind + " " + a.Name.Name + " in " + a.File })
+	reason := "its values are defined more than once, and its edited chart was not rendered with the " + lists.JoinAtMost(definitions, 2)
+	return repeatedNameGap(u, reason, append(lists.Map(others, func(a render.Alternative) string { return a.Digest }), chartEdits...))
+}
+
+func repeatedNameGap(u *target.Unit, reason string, digests []string) render.Gap {
 	return render.Gap{
 		Position: u.Position(),
-		Reason:   "it reads an object that is defined more than once, and was not rendered with the change of the " + lists.JoinAtMost(definitions, 2),
+		Reason:   reason,
 		Advice:   render.FinalAdvice(model.AdviseOrReview("remove or rename the definitions that it does not read")),
-		Digests:  render.GapDigests{Inputs: manifest.Hash(lists.SortedUnique(lists.Map(edits, render.CandidateEdit.Digest))...)},
+		Digests:  render.GapDigests{Inputs: manifest.Hash(lists.SortedUnique(digests)...)},
 		Cause:    render.MattersIfChanged,
 		Excluded: target.IsFullyExcluded(u),
 	}

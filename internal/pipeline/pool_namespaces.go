@@ -46,9 +46,10 @@ func (l PoolNamespaces) Matching(name string) []string {
 	})
 }
 
-// MayInclude reports whether a deleted Namespace may be one of the list.
-func (l PoolNamespaces) MayInclude(namespace render.NamespacePattern) bool {
-	return manifest.CanDeleteNamespace(namespace.Name) && slices.ContainsFunc(l, func(n render.NamespacePattern) bool { return n.IsDeletedWith(namespace) })
+// MayInclude reports whether a deleted Namespace, whose name has a * for each unknown part, may be one of the list.
+// Its destination does not matter, because one cluster can have several addresses.
+func (l PoolNamespaces) MayInclude(name string) bool {
+	return manifest.CanDeleteNamespace(name) && slices.ContainsFunc(l, func(n render.NamespacePattern) bool { return render.GlobsOverlap(n.Name, name) })
 }
 
 // Has reports whether Matching finds any Namespace.

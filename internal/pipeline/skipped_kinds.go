@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// MayEditSkippedObjects reports whether the change may edit or delete objects of some kinds that the parser left out.
+// MayEditSkippedObjects reports whether the change may add, edit or delete objects of some kinds that the parser left out.
 func (c *Change) MayEditSkippedObjects(hasKind func(model.GroupKind) bool) bool {
 	inChangedUnit := func(u *target.Unit) bool {
 		return slices.ContainsFunc(u.SkippedKinds(), hasKind) && unitOrDeliveryChanges(u)
@@ -21,5 +21,5 @@ func (c *Change) MayEditSkippedObjects(hasKind func(model.GroupKind) bool) bool 
 			return f != nil && slices.ContainsFunc(manifest.SkippedIn(f), func(o manifest.Skipped) bool { return hasKind(o.GroupKind) })
 		})
 	}
-	return slices.ContainsFunc(c.Units.Base, inChangedUnit) || slices.ContainsFunc(c.base.Graphs, inFile)
+	return slices.ContainsFunc(c.Units.HeadAndBase(), inChangedUnit) || slices.ContainsFunc(slices.Concat(c.base.Graphs, c.head.Graphs), inFile)
 }

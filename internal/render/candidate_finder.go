@@ -247,3 +247,30 @@ func (c candidates) isAmbiguous() bool { return !c.isClusterSecret && len(c.cont
 func (c candidates) usesOnly(content string) bool {
 	return slices.Equal(c.contents(c.used), []string{content})
 }
+
+// Alternative is a definition of a unit's values that the unit may read, and is not rendered with.
+type Alternative struct {
+	Name model.Reference
+	File string
+	// Digest does not cover the values of a Secret.
+	Digest string
+}
+
+// Alternatives lists the possible definitions of a unit's ConfigMaps and Secrets that differ from the used ones.
+func (f *CandidateFinder) Alternatives(u *Unit) (found []Alternative) {
+	if u.node == nil {
+		return nil
+	}
+	g := u.node.Graph
+	for _, ref := range lists.Filter(lists.Distinct(u.LookedUpObjects), isConfigMapOrSecret) {
+		for _, c := range f.candidatesOf(u.node, ref, []string{ref.Name}) {
+			used := c.contents(c.used)
+			for _, p := range c.possible {
+				if !slices.Contains(used, g.contentOf(p)) {
+					found = append(found, Alternative{Name: c.name, File: g.positionFile(p.Origin.File), Digest: manifest.Hash(p.PublicContent())})
+				}
+			}
+		}
+	}
+	return found
+}

@@ -42,6 +42,9 @@ type Gap struct {
 	Items []GapItem
 	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
+	// NeedsKnownEdit is true if, against a cluster or a dump, the gap counts only if that base has another definition
+	// of its unit. Other gaps count there unless the unit is known to be unchanged.
+	NeedsKnownEdit bool
 
 	// poolNamespace is set for a pool or cluster without a usable name. It has a * for each unknown part.
 	poolNamespace string
@@ -161,7 +164,7 @@ const (
 	NotDownloaded
 	// ChartAssumed is a chart that was chosen by a name alone. The Assumption says which chart that is.
 	ChartAssumed
-	// ToolNotRun has an Assumption about a tool that is not run, such as kapp-controller.
+	// ToolNotRun is what kapp-controller, Crossplane or kro installs from content that is not read.
 	ToolNotRun
 	// TemplateNotReached is text of a chart's template that gives no output with the known values.
 	TemplateNotReached

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -127,9 +128,8 @@ func helmSwitchBetween(before, after []installation) *HelmSwitch {
 		// An upgrade may also rename the installation. The counts tell that from a move of two different ones.
 		isReplaced := func(old installation) bool { return old.id == in.id || growth[old.series] < 0 && growth[in.series] > 0 }
 		if slices.ContainsFunc(lost, isReplaced) {
-			o := in.object
-			objects = append(objects, fmt.Sprintf("%s %s in %s", o.Kind, o.Name, o.At(o.Value).File))
-			digests = append(digests, manifest.Hash(in.id, in.version.String()))
+			objects = append(objects, in.title)
+			digests = append(digests, manifest.Hash(in.id, cmp.Or(in.chartVersion, in.version.String())))
 		}
 	}
 	if len(objects) == 0 {

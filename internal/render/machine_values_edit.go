@@ -82,9 +82,28 @@ func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 	return values
 }
 
-// MachineKeysOf lists the top-level keys of a values document that suggest machines.
+// MachineKeysOf lists the keys of a values document that suggest machines. A nested key must match as a whole, because
+// the settings of other tools have keys such as bumpKubernetesVersion.
 func MachineKeysOf(values model.Value) []string {
-	return slices.Sorted(maps.Keys(machineVariablesIn(values)))
+	return lists.SortedUnique(slices.AppendSeq(wholeMachineKeysIn(values), maps.Keys(machineVariablesIn(values))))
+}
+
+func wholeMachineKeysIn(v model.Value) []string {
+	keys := lists.FlatMap(v.Items(), wholeMachineKeysIn)
+	for key, field := range v.Fields() {
+		if isMachineKey.MatchString(wordSeparators.Replace(key)) {
+			keys = append(keys, key)
+		}
+		if !hasFreeKeys(v, key) {
+			keys = append(keys, wholeMachineKeysIn(field)...)
+		}
+	}
+	return keys
+}
+
+// hasFreeKeys reports whether the keys below a field are labels or the names of columns, and so suggest nothing.
+func hasFreeKeys(parent model.Value, field string) bool {
+	return slices.Contains(podLabelFields, field) || slices.Contains(panelFields, field) && isDashboard(parent)
 }
 
 func machineVariablesIn(variables model.Value) map[string]string {
@@ -99,8 +118,7 @@ func machineVariablesIn(variables model.Value) map[string]string {
 
 func hasMachineKey(v model.Value) bool {
 	for key, field := range v.Fields() {
-		hasFreeKeys := slices.Contains(podLabelFields, key) || slices.Contains(panelFields, key) && isDashboard(v)
-		if keySuggestsMachines(key) || !hasFreeKeys && hasMachineKey(field) {
+		if keySuggestsMachines(key) || !hasFreeKeys(v, key) && hasMachineKey(field) {
 			return true
 		}
 	}

@@ -105,10 +105,10 @@ func blankVariablesOf(o *Object) (texts string) {
 	return texts
 }
 
-// needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App whose
+// needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App or PackageInstall whose
 // name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
-	if gk.Group == "" || gk == manifest.KappApp { // The core kinds have no group.
+	if gk.Group == "" || gk == manifest.KappApp || gk == manifest.PackageInstall { // The core kinds have no group.
 		return false
 	}
 	return kinds.RoleOf(gk) != kinds.NodeManager // such as Karpenter, whose objects are not evaluated

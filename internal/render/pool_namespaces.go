@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"net/url"
 	"path"
 	"regexp"
 	"strings"
@@ -10,40 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// NamespacePattern is a Namespace that has pools, or one that a change may delete.
+// NamespacePattern is a Namespace that has pools.
 type NamespacePattern struct {
 	// Name has a * for each part that git does not determine, as in machines-*.
 	Name string
-	// Server is a result of DestinationOf, in which a * means the same.
-	Server string
 	// IsAssumed is true if no render shows the fact, as for the pools of a chart that was not downloaded.
 	IsAssumed bool
 }
 
 // IsUnknown reports whether git determines no part of the name.
 func (n NamespacePattern) IsUnknown() bool { return n.Name != "" && strings.Trim(n.Name, "*-") == "" }
-
-// IsDeletedWith reports whether n, which has pools, may be the deleted Namespace.
-func (n NamespacePattern) IsDeletedWith(deleted NamespacePattern) bool {
-	if n.IsAssumed && (n.IsUnknown() || deleted.IsAssumed) {
-		return false // Otherwise, every remote add-on would protect Namespaces that have no pools.
-	}
-	ours, theirs := fixedHost(n.Server), fixedHost(deleted.Server)
-	return (ours == theirs || ours == "" || theirs == "") && GlobsOverlap(n.Name, deleted.Name)
-}
-
-// fixedHost returns "" for a cluster's name and for the controller's own cluster, which may have any URL.
-func fixedHost(server string) string {
-	parsed, err := url.Parse(server)
-	if err != nil || strings.Contains(server, "*") {
-		return ""
-	}
-	host := strings.TrimSuffix(strings.ToLower(parsed.Hostname()), ".")
-	if host == "kubernetes" || host == "kubernetes.default" {
-		return ""
-	}
-	return host
-}
 
 // GlobsOverlap reports whether one name can match both patterns, as site-eu matches site-* and *-eu.
 func GlobsOverlap(a, b string) bool {
@@ -72,7 +47,7 @@ func HiddenPoolNamespaces(u *Unit) (found []NamespacePattern) {
 		switch {
 		case gap.Excluded, u.Definition == nil, isAddOnChart:
 		case gap.poolNamespace != "":
-			found = append(found, NamespacePattern{Name: withUnknownPartsOf(u.Definition, gap.poolNamespace), Server: u.Destination})
+			found = append(found, NamespacePattern{Name: withUnknownPartsOf(u.Definition, gap.poolNamespace)})
 		case gap.possibleSources != nil:
 			found = append(found, lists.FlatMap(PossibleSources(gap), func(s PossibleSource) []NamespacePattern { return s.Render().PoolNamespaces })...)
 		case strings.Contains(u.Definition.Find("spec", "templatePatch").Text(), "namespace"):
@@ -82,7 +57,7 @@ func HiddenPoolNamespaces(u *Unit) (found []NamespacePattern) {
 			written := allActions.ReplaceAllString(DestinationNamespace(u), "*")
 			name := withUnknownPartsOf(u.Definition, written)
 			hasPoolsInVariable := name != written && (u.ShowsPools() || u.ValuesShowMachines())
-			found = append(found, NamespacePattern{Name: name, Server: u.Destination, IsAssumed: !hasPoolsInVariable})
+			found = append(found, NamespacePattern{Name: name, IsAssumed: !hasPoolsInVariable})
 		}
 	}
 	for i, namespace := range found {

@@ -42,6 +42,8 @@ type tool struct {
 	keyword string
 	// versionOf is zero for an object that shows none.
 	versionOf func(*model.Object) version.Version
+	// charts are the names of the published charts that install the tool.
+	charts []string
 	// installerKinds install the tool even if they show no version.
 	installerKinds []model.GroupKind
 	// firstWithoutHelm3 is the tool's first version with Helm 4. firstWithOurHelm4 is the first whose
@@ -50,9 +52,12 @@ type tool struct {
 }
 
 var (
-	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, firstWithoutHelm3: version.ParseOrZero("v3.5.0"), firstWithOurHelm4: version.ParseOrZero("v3.5.0")}
+	argoCD = tool{
+		keyword: "argocd", versionOf: argoCDVersionOf, charts: []string{"argo-cd"},
+		firstWithoutHelm3: version.ParseOrZero("v3.5.0"), firstWithOurHelm4: version.ParseOrZero("v3.5.0"),
+	}
 	helmController = tool{
-		keyword: "helm-controller", versionOf: helmControllerVersionOf, installerKinds: []model.GroupKind{manifest.FluxInstance},
+		keyword: "helm-controller", versionOf: helmControllerVersionOf, installerKinds: []model.GroupKind{manifest.FluxInstance}, charts: []string{"flux2", "flux-instance"},
 		firstWithoutHelm3: version.ParseOrZero("v1.5.0"), firstWithOurHelm4: version.ParseOrZero("v1.5.5"),
 	}
 )
@@ -91,7 +96,8 @@ func MayInstallTool(head *Unit) bool {
 		return false
 	}
 	g := head.node.Graph
-	return head.node.installsFluxChart() || slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
+	hasChart := len(argoCD.installationsByChart(head.node))+len(helmController.installationsByChart(head.node)) > 0
+	return hasChart || slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
 		return OncePerGraph(g, namesToolKey(name), func() bool {
 			text, _ := g.Tree.ReadFile(name) // A file that cannot be read installs nothing.
 			if file := g.Manifests(name); file != nil && file.Content.Has(manifest.Definitions) {
@@ -142,14 +148,17 @@ func (t tool) isInstalledBy(o *model.Object) bool {
 
 type toolVersionsKey string
 
-// installation is an object that shows the version of a tool.
+// installation is an object that shows the version of a tool, or a chart of the tool that was not rendered.
 type installation struct {
 	// id is the same in both revisions if the same unit delivers the object.
-	id     string
-	object *Object
-	// version is zero for a FluxInstance whose range spans minor versions.
+	id string
+	// title names the object or chart, with its file.
+	title string
+	// version is zero for a chart, and for a FluxInstance whose range spans minor versions.
 	version version.Version
-	helm    Helm
+	// chartVersion is empty for an object.
+	chartVersion string
+	helm         Helm
 	// series is the same for two installations only if they certainly have the same kind of Helm.
 	series string
 }
@@ -172,11 +181,37 @@ func (t tool) installations(u *Unit) []installation {
 				if t.isInstalledBy(o.Object) {
 					v := t.versionOf(o.Object)
 					id := manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, o.Kind, o.Namespace, o.Name)
-					found = append(found, installation{id: id, object: o, version: v, helm: t.helmOf(v), series: t.seriesOf(o.Object)})
+					title := fmt.Sprintf("%s %s in %s", o.Kind, o.Name, o.At(o.Value).File)
+					found = append(found, installation{id: id, title: title, version: v, helm: t.helmOf(v), series: t.seriesOf(o.Object)})
 				}
 			}
 		}
+		if len(found) == 0 {
+			return lists.FlatMap(fullGraph.activeNodes(), t.installationsByChart)
+		}
 		return found
+	})
+}
+
+// withinMinor matches a version or a range that stays within one minor version, and captures that.
+var withinMinor = regexp.MustCompile(`^[~=]?v?(\d+\.\d+)(\.[\w*.+-]+)?$`)
+
+// installationsByChart lists a unit's published charts of the tool. Their Helm is unknown, and any minor version of
+// a chart may bring another. A release for a workload cluster does not count.
+func (t tool) installationsByChart(n *node) []installation {
+	if !n.isPlanned() || n.destination != "" {
+		return nil
+	}
+	return lists.FilterMap(n.PublishedCharts, func(c PublishedChart) (installation, bool) {
+		if !slices.Contains(t.charts, c.Name) {
+			return installation{}, false
+		}
+		return installation{
+			id:           manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, c.Name),
+			title:        "the chart " + c.Name + " of " + n.id.Kind + " " + n.id.Name,
+			chartVersion: c.Version,
+			series:       "chart " + withinMinor.ReplaceAllString(c.Version, "$1"),
+		}, true
 	})
 }
 

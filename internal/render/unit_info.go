@@ -21,6 +21,8 @@ type UnitInfo struct {
 type unitTraits struct {
 	// Names are the charts and paths by which --unrelated can name the unit.
 	Names []string
+	// PublishedCharts are the charts that the unit takes from a Helm repository or a registry.
+	PublishedCharts []PublishedChart
 	// Immediate is true if the steps are so cheap that they always run.
 	Immediate bool
 	// Remote is true if the steps may download a chart. They then run only if the output is needed.
@@ -131,3 +133,6 @@ func (info *UnitInfo) lastChart() Chart {
 	}
 	return info.charts[len(info.charts)-1]
 }
+
+// PublishedChart is a chart with the version or range that a unit asks for.
+type PublishedChart struct{ Name, Version string }

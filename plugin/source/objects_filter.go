@@ -22,7 +22,7 @@ func (c *collector) wants(o *model.Object) bool {
 	case hasAmbiguousKind(o), isWantedController(c.kinds, o):
 		return true
 	}
-	return input.ReadsWrappers(c.kinds) && machine.EmbedsMachineManifest(o)
+	return input.ReadsWrappers(c.kinds) && (machine.EmbedsMachineManifest(o) || machine.MutatesMachines(o))
 }
 
 // isWantedController reports whether o is a controller's Deployment or the Job that installs it. These

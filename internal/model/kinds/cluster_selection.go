@@ -7,13 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-const (
-	// PlacementLabel is on each PlacementDecision, and has the name of its Placement.
-	PlacementLabel = wellknown.OCMClusterGroup + "/placement"
-	// ClusterSetLabel moves a ManagedCluster from the default ManagedClusterSet into another.
-	ClusterSetLabel = wellknown.OCMClusterGroup + "/clusterset"
-)
-
 // With these kinds, Open Cluster Management decides which clusters the generators of an ApplicationSet find.
 var (
 	ManagedCluster           = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "ManagedCluster"}

@@ -13,7 +13,7 @@ import (
 )
 
 // EmbedsMachineManifest reports whether an object contains the manifest of a pool, control plane,
-// cluster, class or template, as a value or as text. Examples are a Kyverno policy that generates a
+// cluster, class or template, as a value, as text or in base64. Examples are a Kyverno policy that generates a
 // MachineDeployment, and a ConfigMap that holds one. A controller may apply that manifest, so an edit of
 // the outer object can replace machines. A mere reference has no spec, and does not count.
 func EmbedsMachineManifest(o *model.Object) bool { return len(EmbeddedManifests(o)) > 0 }
@@ -21,21 +21,40 @@ func EmbedsMachineManifest(o *model.Object) bool { return len(EmbeddedManifests(
 // EmbeddedManifests returns a Link (group, kind and name) for each manifest that EmbedsMachineManifest
 // looks for. A templated name is left empty, which matches any name.
 func EmbeddedManifests(o *model.Object) []Link {
+	return embeddedManifests(o, manifestsInPlainOrEncodedText)
+}
+
+// EmbedsPlainManifest is EmbedsMachineManifest without base64, except in a Secret.
+func EmbedsPlainManifest(o *model.Object) bool {
+	if o.Kind == "Secret" {
+		return EmbedsMachineManifest(o)
+	}
+	return len(embeddedManifests(o, ManifestsInText)) > 0
+}
+
+func embeddedManifests(o *model.Object, inText func(string) []Link) []Link {
 	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
 		return nil
 	}
 	var out []Link
-	for _, value := range o.Find("data").Fields() {
-		if text, ok := DecodeData(o, value); ok {
-			out = append(out, ManifestsInText(text)...)
-		}
-	}
 	for key, field := range o.Fields() {
 		if key != "metadata" && key != "status" {
-			out = appendManifests(out, field)
+			out = appendManifests(out, field, inText)
 		}
 	}
 	return out
+}
+
+// encodedAPIVersion is "apiVersion" in base64, for each of the three positions that it can have in a group of bytes.
+var encodedAPIVersion = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
+
+func manifestsInPlainOrEncodedText(text string) []Link {
+	if joined := strings.ReplaceAll(text, "\n", ""); words.In(encodedAPIVersion, joined) {
+		if decoded, err := base64.StdEncoding.DecodeString(joined); err == nil {
+			return ManifestsInText(string(decoded))
+		}
+	}
+	return ManifestsInText(text)
 }
 
 // weaveTemplateKinds are templates from which Weave GitOps writes a pull request. No controller applies
@@ -55,9 +74,9 @@ func DecodeData(o *model.Object, value model.Value) (text string, ok bool) {
 	return string(decoded), err == nil
 }
 
-func appendManifests(out []Link, v model.Value) []Link {
+func appendManifests(out []Link, v model.Value, inText func(string) []Link) []Link {
 	if v.IsScalar() {
-		return append(out, ManifestsInText(v.Text())...)
+		return append(out, inText(v.Text())...)
 	}
 	// A generate rule of Kyverno has the spec below data.
 	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists()
@@ -65,10 +84,10 @@ func appendManifests(out []Link, v model.Value) []Link {
 		out = append(out, manifestLink(apiVersion, kind, v.Find("metadata", "name").Text()))
 	}
 	for _, field := range v.Fields() {
-		out = appendManifests(out, field)
+		out = appendManifests(out, field, inText)
 	}
 	for _, item := range v.Items() {
-		out = appendManifests(out, item)
+		out = appendManifests(out, item, inText)
 	}
 	return out
 }
@@ -114,7 +133,7 @@ func MentionsMachineAPI(text string) bool {
 const sizingAPI = "scheduling." + wellknown.HyperShiftGroup + "/v"
 
 // MayEmbed is a quick test of a manifest's text: if it returns false, the manifest embeds no machine
-// manifest, unless it is a Secret, whose data is encoded.
+// manifest.
 func MayEmbed(text []byte) bool {
-	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text)
+	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text) || words.In(encodedAPIVersion, text)
 }

@@ -222,9 +222,8 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 		}
 		// The generators choose the destination. Pools that leave the set need an approval anyway.
 		reached := target.Key{Folder: u.Target.Folder, Destination: o.Target.Destination}
-		deleted := render.NamespacePattern{Name: o.Name, Server: o.Target.Destination}
 		return reached.MayBeSame(o.Target) &&
-			slices.ContainsFunc(poolNamespaces(), func(n render.NamespacePattern) bool { return n.IsDeletedWith(deleted) })
+			slices.ContainsFunc(poolNamespaces(), func(n render.NamespacePattern) bool { return render.GlobsOverlap(n.Name, o.Name) })
 	}
 
 	// An approval stores the reason, so it must name every Namespace.

@@ -37,14 +37,14 @@ func TestADeletionTakesOtherObjectsWithIt(t *testing.T) {
 	inDefault := delivered(pipelinetest.Pool, "name: a, namespace: default", "")
 	remote := flux("prune: true, kubeConfig: {secretRef: {name: east}}")
 	actions{
-		"its Namespace":                      {drops(pruning, namespace("team")), apply.Delete, removed},
-		"its OpenShift Project":              {drops(pruning, delivered(manifest.Project, "name: team", "")), apply.Delete, "(an OpenShift Project) is removed"},
-		"a Namespace that may be pruned":     {drops(flux(""), namespace("team")), apply.MayDelete, removed},
-		"a Namespace of another unit":        {lessNamespace("team", "prune: true", notPruning+old), apply.Delete, removed + "root"},
-		"not a Namespace that is kept":       {drops(notPruning, namespace("team")), apply.Unchanged, ""},
-		"not another Namespace":              {drops(pruning, namespace("other")), apply.Unchanged, ""},
-		"not a Namespace of another cluster": {lessNamespace("team", "prune: true", remote+old), apply.Unchanged, ""},
-		"not one without a controller":       {drops(folders, namespace("team")), apply.Unchanged, ""},
+		"its Namespace":                  {drops(pruning, namespace("team")), apply.Delete, removed},
+		"its OpenShift Project":          {drops(pruning, delivered(manifest.Project, "name: team", "")), apply.Delete, "(an OpenShift Project) is removed"},
+		"a Namespace that may be pruned": {drops(flux(""), namespace("team")), apply.MayDelete, removed},
+		"a Namespace of another unit":    {lessNamespace("team", "prune: true", notPruning+old), apply.Delete, removed + "root"},
+		"not a Namespace that is kept":   {drops(notPruning, namespace("team")), apply.Unchanged, ""},
+		"not another Namespace":          {drops(pruning, namespace("other")), apply.Unchanged, ""},
+		"a Namespace at another address": {lessNamespace("team", "prune: true", remote+old), apply.MayDelete, removed + "root"},
+		"not one without a controller":   {drops(folders, namespace("team")), apply.Unchanged, ""},
 		"one without a controller, with --prune": {
 			edit(folders+old+namespace("team"), folders+old, unowned(apply.Delete)), apply.Delete, "--prune is set",
 		},
@@ -73,7 +73,7 @@ func TestARemainingUnitIsEndangered(t *testing.T) {
 		"its targetNamespace is deleted":   {lessNamespace("team", "prune: true", flux("targetNamespace: team")), team},
 		"its destination's one is deleted": {lessNamespace("team", "prune: true", argo("destination: {namespace: team}")), team},
 		"another Namespace is deleted":     {lessNamespace("other", "prune: true", flux("targetNamespace: team")), ""},
-		"it delivers to another cluster":   {lessNamespace("team", "prune: true", argo("destination: {name: east, namespace: team}")), ""},
+		"it calls the cluster by a name":   {lessNamespace("team", "prune: true", argo("destination: {name: east, namespace: team}")), team},
 	}.run(t, func(t *testing.T, c change) string {
 		sides, _ := c.decide(t)
 		return named(t, sides.Head, "u").DeletionRisk.String()

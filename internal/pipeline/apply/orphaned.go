@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -52,7 +53,11 @@ func PreservesResources(u *target.Unit) bool {
 	}
 	preserves := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
 	mayAddFinalizer := u.Definition.Mentions("resources-finalizer") // with it, Argo CD deletes the objects anyway
-	return preserves && !mayAddFinalizer
+	return preserves && !mayAddFinalizer && !keepsOldFinalizers(u)
+}
+
+func keepsOldFinalizers(set *target.Unit) bool {
+	return appset.KeepsOldFinalizers(set.Definition.Find("spec", "syncPolicy", "applicationsSync").Text())
 }
 
 // keepsRunning reports whether a unit that left git may go on syncing, because its parent is not certain

@@ -5,15 +5,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // AppSetChange is what rendering shows of a change to the Applications that an ApplicationSet may generate.
 type AppSetChange struct {
-	// DeletedNamespaces are pruned, deleted with their Application, or deleted and created again.
-	DeletedNamespaces []render.NamespacePattern
+	// DeletedNamespaces are pruned, deleted with their Application, or deleted and created again. A * is an unknown
+	// part of a name.
+	DeletedNamespaces []string
 	// EditedConfigs are the ConfigMaps and Secrets that are added, edited or removed.
 	EditedConfigs []render.SourceObject
 	// IsExact is true if no other Namespace can be deleted.
@@ -37,13 +37,16 @@ type appSetComparison struct {
 	oldSources, newSources []render.PossibleSource
 }
 
-func (c appSetComparison) deletedNamespaces() (deleted []render.NamespacePattern) {
+func (c appSetComparison) deletedNamespaces() (deleted []string) {
 	for _, source := range c.oldSources {
 		successors := c.after.counterpartsOf(source)
 		for _, o := range lists.Filter(c.objectsLostBy(source), isNamespace) {
+			if !source.Render().IsExact {
+				o.Object = &render.Object{Object: objectWithoutOverrides()} // Only some clusters may get its Prune=false.
+			}
 			losesApplication := len(successors) == 0
 			if losesApplication || appSetMayPrune(c.before.appSet, source, o) || appSetMayPrune(c.after.appSet, successors[0], o) {
-				deleted = append(deleted, namespacePattern(source, o))
+				deleted = append(deleted, o.NameGlob)
 			}
 		}
 	}
@@ -51,7 +54,7 @@ func (c appSetComparison) deletedNamespaces() (deleted []render.NamespacePattern
 	for _, source := range c.newSources {
 		for _, o := range lists.Filter(source.Render().Objects, isNamespace) {
 			if !whyArgoCDRecreates(target.DeliveredObject{Object: o.Object, Unit: asApplication(c.after.appSet, source)}, true).IsZero() {
-				deleted = append(deleted, namespacePattern(source, o))
+				deleted = append(deleted, o.NameGlob)
 			}
 		}
 	}
@@ -221,8 +224,4 @@ func asApplication(appSet *target.Unit, source render.PossibleSource) *target.Un
 	rendered.Definition = source.Application
 	unit.Unit = &rendered
 	return &unit
-}
-
-func namespacePattern(source render.PossibleSource, o render.SourceObject) render.NamespacePattern {
-	return render.NamespacePattern{Name: o.NameGlob, Server: appset.NameGlob(render.DestinationOf(source.Application.Object))}
 }

@@ -107,6 +107,8 @@ func isDeletedByFinalizer(o *Outcome, base *target.Unit) bool {
 func preserveResourcesEdit(set *target.Unit) string {
 	const setting = "set spec.syncPolicy.preserveResourcesOnDeletion: true in "
 	switch {
+	case keepsOldFinalizers(set):
+		return setting + set.String() + ", with no finalizer in its template, and remove applicationsSync: create-delete, so that Argo CD updates the existing Applications"
 	case manifest.IsTrue(set.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion")):
 		return "remove the resources finalizer from the template of " + set.String() + ", where it overrides preserveResourcesOnDeletion"
 	case set.Definition.Mentions("resources-finalizer"):

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // A copy makes a folder a target of its own, although it may share its cluster with the others:
@@ -47,7 +48,9 @@ func (c targetContents) mayReach(container *Outcome, u *target.Unit) bool {
 	if container.Target == u.Target {
 		return true
 	}
-	if container.Target.Destination != u.Target.Destination || container.CopyOf != nil || target.HaveSeparateRoots(container.RenderedInBase[0].Unit, u) {
+	// One cluster can have several addresses and a name, so another destination does not rule out a Namespace.
+	goesElsewhere := container.Target.Destination != u.Target.Destination && !manifest.IsNamespace(container.GroupKind)
+	if goesElsewhere || container.CopyOf != nil || target.HaveSeparateRoots(container.RenderedInBase[0].Unit, u) {
 		return false
 	}
 	if own := c.outcomes[objectInTarget{container.Reference, u.Target}]; own != nil {

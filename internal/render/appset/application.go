@@ -18,7 +18,9 @@ func (e *expansion) renderApplication(template, params object) (name string, dat
 	if err != nil {
 		return "", nil, fmt.Errorf("template: %w", err)
 	}
-	if meta := child(app, "metadata"); meta != nil && isEmpty(meta["finalizers"]) && !e.set.Spec.SyncPolicy.PreserveResourcesOnDeletion {
+	policy := e.set.Spec.SyncPolicy
+	lacksFinalizer := policy.PreserveResourcesOnDeletion && !KeepsOldFinalizers(policy.ApplicationsSync)
+	if meta := child(app, "metadata"); meta != nil && isEmpty(meta["finalizers"]) && !lacksFinalizer {
 		meta["finalizers"] = []any{wellknown.ArgoResourcesFinalizer}
 	}
 	if e.set.Spec.TemplatePatch != "" {
@@ -38,6 +40,10 @@ func (e *expansion) renderApplication(template, params object) (name string, dat
 	data, err = json.Marshal(app)
 	return name, data, err
 }
+
+// KeepsOldFinalizers reports whether a value of applicationsSync lets Argo CD delete Applications that it never updates.
+// Those that are older than preserveResourcesOnDeletion still have the finalizer that deletes their objects.
+func KeepsOldFinalizers(applicationsSync string) bool { return applicationsSync == "create-delete" }
 
 // applyTemplatePatch merges spec.templatePatch into an Application. As in Argo CD, it cannot change the
 // project.

@@ -70,7 +70,10 @@ type applicationSet struct {
 		Generators    []object
 		Template      object
 		TemplatePatch string
-		SyncPolicy    struct{ PreserveResourcesOnDeletion bool }
+		SyncPolicy    struct {
+			PreserveResourcesOnDeletion bool
+			ApplicationsSync            string
+		}
 	}
 }
 

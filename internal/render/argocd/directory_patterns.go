@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
@@ -70,7 +71,11 @@ func versionDependentGap(s *render.Source, files []selectedFile) (gap render.Gap
 	doubtful := lists.Filter(files, func(f selectedFile) bool {
 		return f.dependsOnVersion && (leadsToMachines(f) || len(withoutApprovals(f.Objects)) > 0)
 	})
-	if len(doubtful) == 0 || !slices.ContainsFunc(files, leadsToMachines) {
+	hasMachines := slices.ContainsFunc(files, leadsToMachines)
+	if !hasMachines {
+		doubtful = lists.Filter(doubtful, func(f selectedFile) bool { return slices.ContainsFunc(f.Objects, mayServeOtherPools) })
+	}
+	if len(doubtful) == 0 {
 		return render.Gap{}, false
 	}
 
@@ -92,7 +97,13 @@ func versionDependentGap(s *render.Source, files []selectedFile) (gap render.Gap
 	gap = render.ReviewGap("Argo CD 3.6 and earlier releases disagree on whether directory.include and directory.exclude select " + shown)
 	gap.Position = model.Position{File: shown, Line: 1}
 	gap.Digests.Inputs = manifest.Hash(inputs...)
+	gap.NeedsKnownEdit = !hasMachines
 	return gap, true
+}
+
+// mayServeOtherPools reports whether the pools of another Application may depend on an object.
+func mayServeOtherPools(o *model.Object) bool {
+	return manifest.IsDeletableNamespace(o.Reference()) || kinds.IsNodeConfig(o)
 }
 
 // withoutApprovals leaves out approvals, so that writing one does not change the gap that it approves.

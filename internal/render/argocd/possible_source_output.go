@@ -143,21 +143,21 @@ func (p possibleSource) objects(rendered *render.Output) []render.SourceObject {
 // poolNamespaces lists where the source puts pools. If no render shows that, as for a chart that was not
 // downloaded, they are assumed to be in the destination namespace.
 func (p possibleSource) poolNamespaces(rendered *render.Output, objects []render.SourceObject) (found []render.NamespacePattern) {
-	destination, server := p.destinationNamespace(), appset.NameGlob(render.DestinationOf(p.build.Definition().Object))
+	destination := p.destinationNamespace()
 	isAlsoRenderedAlone := p.isPlainFolder(rendered) && !p.source.Find("kustomize").Exists() && p.build.Graph.Tree.IsDir(path.Clean(p.folder))
 	for _, o := range objects {
 		own := ownNamespace(o.Object)
 		isOfMachines := kinds.ShapesMachines(o.Object.Object, nil) || kinds.IsHost(o.GroupKind())
 		getsOwnVerdict := isAlsoRenderedAlone && own != ""
 		if (isOfMachines || objectMayMakeMachines(o.Object)) && !getsOwnVerdict {
-			found = append(found, render.NamespacePattern{Name: appset.NameGlob(o.NamespaceGlob), Server: server, IsAssumed: !isOfMachines})
+			found = append(found, render.NamespacePattern{Name: appset.NameGlob(o.NamespaceGlob), IsAssumed: !isOfMachines})
 		}
 		if kinds.OwnsMachines(o.GroupKind()) && p.hasUnknownValues() && own != "" && own != destination && !appset.IsOpaque(own) {
-			found = append(found, render.NamespacePattern{Name: "*", Server: server}) // Other values may choose another namespace.
+			found = append(found, render.NamespacePattern{Name: "*"}) // Other values may choose another namespace.
 		}
 	}
 	if len(rendered.Gaps) > 0 || !p.isPlainFolder(rendered) && len(found) == 0 {
-		found = append(found, render.NamespacePattern{Name: appset.NameGlob(destination), Server: server, IsAssumed: true})
+		found = append(found, render.NamespacePattern{Name: appset.NameGlob(destination), IsAssumed: true})
 	}
 	return found
 }

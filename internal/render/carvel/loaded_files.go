@@ -80,7 +80,7 @@ func (p *Project) resolve(from, name string) []string {
 	}
 
 	part := path.Join("/", name) + "/"
-	return lists.Filter(p.files(), func(file string) bool { return strings.Contains("/"+file+"/", part) })
+	return lists.Filter(p.files, func(file string) bool { return strings.Contains("/"+file+"/", part) })
 }
 
 // withDependencies returns a source and all that it uses, directly or not.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -17,6 +18,8 @@ import (
 // shows which templates may write machine-related objects, and which files and values those use.
 type Project struct {
 	g *render.Graph
+	// files lists all files below the paths that are being checked.
+	files []string
 	// manifests are the names of the files that were parsed as YAML or JSON.
 	manifests []string
 	// sources are the files and ConfigMap or Secret entries that contain ytt code.
@@ -28,8 +31,6 @@ type Project struct {
 
 	// The rest is computed on first use, as most repositories have no ytt.
 
-	// files lists all files below the paths that are being checked.
-	files func() []string
 	// machineKinds has the machine-related kinds that occur in the revision, such as MachineDeployment.
 	machineKinds func() map[string]bool
 	// machineTemplates are the templates that write machine-related objects.
@@ -58,17 +59,22 @@ func ProjectOf(g *render.Graph) *Project {
 func newProject(g *render.Graph) *Project {
 	p := &Project{g: g}
 	p.manifests = lists.Filter(g.ParsedFiles(), func(name string) bool { return g.Manifests(name) != nil })
-	for _, name := range p.manifests {
+	p.files = lists.FlatMap(g.Paths, g.Tree.Files)
+	for _, name := range slices.Concat(p.manifests, lists.Filter(p.files, p.isHiddenYAML)) {
 		if g.Manifests(name).Ytt {
 			p.sources = append(p.sources, p.sourcesWithCode(name)...)
 		}
 	}
 
-	p.files = sync.OnceValue(func() []string { return lists.FlatMap(g.Paths, g.Tree.Files) })
 	p.machineKinds = sync.OnceValue(p.findMachineKinds)
 	p.machineTemplates = sync.OnceValue(p.findMachineTemplates)
 	p.machineTemplateByInput = sync.OnceValue(p.indexMachineTemplateInputs)
 	return p
+}
+
+// isHiddenYAML reports whether a file is in a folder such as .ytt, which discovery skips.
+func (p *Project) isHiddenYAML(name string) bool {
+	return isYAML(name) && slices.ContainsFunc(strings.Split(path.Dir(name), "/"), discover.Hidden) && !p.g.Ignored(name) && p.g.Manifests(name) != nil
 }
 
 // sourcesWithCode returns the ConfigMap and Secret entries in a file, and the file itself, if they have ytt code.

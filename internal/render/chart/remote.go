@@ -46,6 +46,7 @@ func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url))) // for --unrelated NAME
 	r.Content = render.AnyContent                           // nothing is known until it is downloaded
 	r.Remote = true
+	r.PublishedCharts = append(r.PublishedCharts, render.PublishedChart{Name: cmp.Or(name, path.Base(url)), Version: version})
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
 		if remote, ok := errors.AsType[*render.RemoteError](err); ok {

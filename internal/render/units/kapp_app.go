@@ -36,21 +36,17 @@ func planKappApp(r *render.Recipe) {
 	}
 
 	var gap render.Gap
-	if content == carvel.Pools {
+	switch {
+	case content == carvel.Pools:
 		valuesFiles := valuesFilesOfApp(g, def.Object)
 		r.OwnForPart(valuesFiles) // an edit of these files counts as a change of the gap
 		gap = render.ReviewGap("the manifests that the App deploys contain pools, and the plugin does not run kapp-controller to see how they change")
 		gap.MayRead = render.GapInputs{Files: valuesFiles, FilesAlwaysCount: len(valuesFiles) > 0}
-	} else {
+	case content == carvel.Unavailable && !isForWorkloadCluster(spec):
+		gap = asToolNotRun(render.UnsupportedGap("the plugin does not run kapp-controller, so it is unknown whether the App deploys pools"))
+	default:
 		gap = render.ReviewGap("kapp-controller is not run")
 		gap.Extent = render.OnlyListed // with an empty list: it cannot affect machines
-	}
-
-	// The report says so if files could not be searched, unless they go to a workload cluster.
-	isForWorkloadCluster := spec.Find("cluster", "kubeconfigSecretRef").Exists()
-	if content == carvel.Unavailable && !isForWorkloadCluster {
-		gap.Assumption = "the files that it fetches from outside this repository contain no pool"
-		gap.Kind = render.ToolNotRun
 	}
 	r.RecordInCacheKey(fmt.Sprint(content))
 	r.AddGap(gap)
@@ -103,4 +99,25 @@ func valuesFilesOfApp(g *render.Graph, app *model.Object) []string {
 		}
 	}
 	return lists.SortedUnique(lists.FlatMap(files, g.Tree.Files))
+}
+
+// planPackageInstall plans a PackageInstall of kapp-controller, whose package is never in git.
+func planPackageInstall(r *render.Recipe) {
+	def := r.Definition()
+	spec := def.Find("spec")
+	r.Immediate = true
+	if isForWorkloadCluster(spec) {
+		return
+	}
+	r.RecordField(spec, kappSchedulingFields...)
+	if r.Graph.Live == nil { // The check does not run in a cluster.
+		lookUpNames(def.Namespace, spec.Find("values"), r.LookUp)
+	}
+	gap := asToolNotRun(render.UnsupportedGap("the plugin does not run kapp-controller, so it is unknown whether the package has pools"))
+	gap.Name = spec.Find("packageRef", "refName").Text() // --unrelated matches this name.
+	r.AddGap(gap)
+}
+
+func isForWorkloadCluster(spec model.Value) bool {
+	return spec.Find("cluster", "kubeconfigSecretRef").Exists()
 }

@@ -22,6 +22,7 @@ var definitions = map[model.GroupKind]render.Kind{
 	manifest.ClusterDeployment: {Plan: planClusterDeployment},
 	manifest.GitRepo:           {Plan: planGitRepo},
 	manifest.KappApp:           {Plan: planKappApp},
+	manifest.PackageInstall:    {Plan: planPackageInstall},
 	manifest.Release:           {Plan: planDeclaredRelease},
 }
 

@@ -16,7 +16,18 @@ import (
 func planUnsupported(r *render.Recipe) {
 	// Report the gap even if the object is unchanged, because those that it refers to may change.
 	r.Immediate = true
-	r.AddGap(recordUnsupported(r))
+	gap := recordUnsupported(r)
+	if manifest.ComposesOnlyUnits(r.Definition().Object) {
+		gap = asToolNotRun(gap)
+	}
+	r.AddGap(gap)
+}
+
+// asToolNotRun marks the gap of an installer that mostly installs add-ons. A preflight may not read its kind, and
+// lacks the setting `unrelated`, so it would otherwise block every sync.
+func asToolNotRun(gap render.Gap) render.Gap {
+	gap.Kind, gap.NeedsKnownEdit = render.ToolNotRun, true
+	return gap
 }
 
 // recordUnsupported records the inputs whose edit counts as a change of the object: its spec, and every

@@ -22,6 +22,7 @@ var (
 	FluxInstance      = model.GroupKind{Group: wellknown.FluxOperatorGroup, Kind: "FluxInstance"}
 	GitRepo           = model.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
 	KappApp           = model.GroupKind{Group: "kappctrl.k14s.io", Kind: "App"}
+	PackageInstall    = model.GroupKind{Group: "packaging.carvel.dev", Kind: "PackageInstall"}
 	ArtifactGenerator = model.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
 	ClusterDeployment = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "ClusterDeployment"}
 	ClusterTemplate   = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "ClusterTemplate"}
@@ -53,7 +54,7 @@ func IsApproval(o *model.Object) bool {
 // unitKinds define units: sets of objects that a controller renders and applies as a whole. Only the
 // first six can be rendered here.
 var unitKinds = []model.GroupKind{
-	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp,
+	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp, PackageInstall,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
 	{Group: wellknown.FluxOperatorGroup, Kind: "ResourceSet"},

@@ -20,8 +20,8 @@ type wrappedNamespaces struct {
 	forbidden []string
 }
 
-// DeletedNamespaces returns the Namespaces that the change of a wrapper deletes. old is nil for a new
-// wrapper, and changed is nil for a deleted one. A name may be computed; see IsComputed.
+// DeletedNamespaces returns the Namespaces that the change of a wrapper or ArtifactGenerator deletes. old is nil for a new
+// object, and changed is nil for a deleted one. A name may be computed; see IsComputed.
 func DeletedNamespaces(old, changed *model.Object) []string {
 	before, after := namespacesOf(old), namespacesOf(changed)
 	var names []string
@@ -54,6 +54,14 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 		return namespacesOfPolicy(o)
 	}
 
+	if o.GroupKind() == ArtifactGenerator { // With managedNamespaces, it creates the Namespaces of its artifacts.
+		for _, artifact := range o.Find("spec", "artifacts").Items() {
+			if name := artifact.Find("namespace").Text(); name != "" {
+				found.addDelivered(name, mayPrune(o))
+			}
+		}
+		return found
+	}
 	pathOfManifests := strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")
 	for _, embedded := range valuesAt(o.Value, pathOfManifests) {
 		if IsNamespace(model.RefKind(embedded)) {
@@ -141,6 +149,8 @@ func mayPrune(o *model.Object) bool {
 		return slices.ContainsFunc(configurationPolicySpecs(o), policyPrunes) && !strings.EqualFold(spec.Find("remediationAction").Text(), "inform")
 	case wellknown.OCMWorkGroup:
 		return cmp.Or(spec.Find("manifestWorkTemplate"), spec).Find("deleteOption", "propagationPolicy").Text() != "Orphan"
+	case ArtifactGenerator.Group:
+		return IsTrue(spec.Find("managedNamespaces", "prune"))
 	case wellknown.HiveGroup:
 		return spec.Find("resourceApplyMode").Text() == "Sync"
 	}

@@ -59,14 +59,14 @@ func IsWrapper(gk model.GroupKind) bool {
 // its HelmRepository, a ConfigMap and a Deployment, those are the first three.
 //
 // ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift, or a
-// HelmRelease or the like with a {{ template }} that only the policy controller can complete.
+// HelmRelease or the like that only a policy controller, Crossplane or kro can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
 	if ContentMentionedIn(Canonical(spec)).Has(Clusters) { // It mentions the machine API.
 		return nil, false
 	}
 	if w.manifestsPath == "" {
-		return nil, true
+		return nil, !ComposesOnlyUnits(o)
 	}
 	if o.Group() == wellknown.OCMPolicyGroup && hasTemplatedUnit(spec) {
 		return nil, false
@@ -77,6 +77,15 @@ func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 		}
 	}
 	return carried, true
+}
+
+// ComposesOnlyUnits reports whether a Composition or the like creates a HelmRelease or another unit, and names no pool itself.
+func ComposesOnlyUnits(o *model.Object) bool {
+	if w, found := wrappers[o.GroupKind()]; !found || w.manifestsPath != "" {
+		return false
+	}
+	content := ContentMentionedIn(Canonical(o.Find("spec")))
+	return content.Has(Definitions) && !content.Has(Clusters)
 }
 
 // WrapperDestination names the cluster that gets the results of Unwrap. It returns "" for the wrapper's

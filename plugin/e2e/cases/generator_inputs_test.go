@@ -3,8 +3,6 @@ package cases
 import (
 	"strings"
 	"testing"
-
-	"github.com/stretchr/testify/require"
 )
 
 const (
@@ -67,19 +65,21 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 		deliveryEdit{"its Placement is edited", "hub/placement.yaml", "[all]", "[eu]", dependsOnObject},
 		deliveryEdit{"its Placement is removed", "hub/placement.yaml", "", "", dependsOnObject},
 		deliveryEdit{"an annotation of its Placement", "hub/placement.yaml", "owner: old", "owner: new", ""},
-		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", ""},
-		deliveryEdit{"a Placement in another namespace", "hub/policy-placement.yaml", "", "", ""},
+		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", dependsOnObject},
+		deliveryEdit{"a Placement in another namespace", "hub/policy-placement.yaml", "", "", dependsOnObject},
 		deliveryEdit{"the binding is removed", "hub/binding.yaml", "", "", dependsOnObject},
 		deliveryEdit{"the cluster set is removed", "hub/cluster-set.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is removed", "hub/east.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is added", "hub/north.yaml", "", "{apiVersion: cluster.open-cluster-management.io/v1, kind: ManagedCluster, metadata: {name: north}}", ""},
-		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "region: eu", "region: us", ""},
+		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "region: eu", "region: us", dependsOnObject},
 		deliveryEdit{"the cluster is no longer accepted", "hub/east.yaml", "hubAcceptsClient: true", "hubAcceptsClient: false", dependsOnObject},
 		deliveryEdit{"the lease of a cluster", "hub/east.yaml", "spec: {", "spec: {leaseDurationSeconds: 30, ", ""},
 		deliveryEdit{"a new label that the Placement excludes", "hub/east.yaml", "region:", "retired: 'true', region:", dependsOnObject},
 		deliveryEdit{"a new label for another cluster set", "hub/east.yaml", "region:", "cluster.open-cluster-management.io/clusterset: eu, region:", dependsOnObject},
-		deliveryEdit{"another new label", "hub/east.yaml", "region:", "backup: daily, region:", ""},
-		deliveryEdit{"a new label whose key is a common word", "hub/east.yaml", "region:", "name: east, region:", ""},
+		deliveryEdit{"another new label", "hub/east.yaml", "region:", "backup: daily, region:", dependsOnObject},
+		deliveryEdit{"a chart's label", "hub/east.yaml", "region:", "helm.sh/chart: hub-2.0.0, region:", ""},
+		deliveryEdit{"a label of a Placement", "hub/placement.yaml", "annotations:", "labels: {team: a}, annotations:", dependsOnObject},
+		deliveryEdit{"a first manifest with a taint", "hub/north.yaml", "", "{apiVersion: cluster.open-cluster-management.io/v1, kind: ManagedCluster, metadata: {name: north}, spec: {taints: [{key: old, effect: NoSelect}]}}", dependsOnObject},
 		deliveryEdit{"its ConfigMap", "hub/decisions.yaml", "clusterName", "name", dependsOnObject},
 		deliveryEdit{"a cluster Secret is removed", "hub/secret.yaml", "", "", dependsOnObject},
 		deliveryEdit{"a cluster is renamed", "hub/secret.yaml", "stringData: {name: west", "stringData: {name: south", dependsOnObject},
@@ -87,7 +87,7 @@ func TestObjectsOfADecisionGenerator(t *testing.T) {
 	)
 	testEdits(t, hubObjects+sitesWithPools("{matrix: {generators: [{clusterDecisionResource: {name: sites-decision-1}}, {list: {elements: [{a: b}]}}]}}", ""),
 		deliveryEdit{"a decision named in a matrix", "hub/placement.yaml", "[all]", "[eu]", dependsOnObject},
-		deliveryEdit{"not the named decision", "hub/other-placement.yaml", "[all]", "[eu]", ""},
+		deliveryEdit{"not the named decision", "hub/other-placement.yaml", "[all]", "[eu]", dependsOnObject},
 	)
 	testEdits(t, hubObjects+sitesWithPools(decisionGenerator, "  syncPolicy: {preserveResourcesOnDeletion: true}\n"),
 		deliveryEdit{"a set that preserves its resources", "hub/placement.yaml", "[all]", "[eu]", ""},
@@ -106,51 +106,9 @@ func TestGeneratorInTheNamespaceOfATeam(t *testing.T) {
 		deliveryEdit{"the binding is removed", "hub/binding.yaml", "", "", blocked},
 		deliveryEdit{"its ConfigMap", "hub/decisions.yaml", "clusterName", "name", blocked},
 		deliveryEdit{"a cluster Secret is removed", "hub/secret.yaml", "", "", blocked},
-		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", ""},
-		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "gold", "silver", ""},
+		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", blocked},
+		deliveryEdit{"a label that no selector uses", "hub/east.yaml", "gold", "silver", blocked},
 	)
-}
-
-func TestLabelsThatSelectorsUse(t *testing.T) {
-	const (
-		ownSpec    = "  clusterSets: [all]\n  predicates: [{requiredClusterSelector: {labelSelector: {matchExpressions: [{key: retired, operator: DoesNotExist}]}}}]\n"
-		byTier     = "  predicates: [{requiredClusterSelector: {labelSelector: {matchLabels: {tier: gold}}}}]\n"
-		clusterSet = "kind: ManagedClusterSet\nmetadata: {name: all}\n"
-		setByTier  = clusterSet + "spec: {clusterSelector: {selectorType: LabelSelector, labelSelector: {matchLabels: {tier: gold}}}}\n"
-	)
-	byCEL := func(expression string) []string {
-		return []string{ownSpec, "  clusterSets: [all]\n  predicates: [{requiredClusterSelector: {celSelector: {celExpressions: ['" +
-			strings.ReplaceAll(expression, "LABELS", "managedCluster.metadata.labels") + "']}}}]\n"}
-	}
-	for _, test := range []struct {
-		title string
-		// replacements turn hubObjects into the hub of the test, in which the label tier is then edited.
-		replacements []string
-		blocked      string
-	}{
-		{"the Placement matches it", []string{ownSpec, byTier}, dependsOnObject},
-		{"the Placement spreads by it", []string{ownSpec, "  spreadPolicy: {spreadConstraints: [{topologyKey: tier, topologyKeyType: Label}]}\n"}, dependsOnObject},
-		{"a listed cluster set matches it", []string{clusterSet, setByTier}, dependsOnObject},
-		{"a bound cluster set matches it", []string{ownSpec, "  numberOfClusters: 2\n", clusterSet, setByTier}, dependsOnObject},
-		{"the Placement is missing", []string{"name: sites, namespace: argocd", "name: other, namespace: argocd"}, dependsOnObject},
-		{"a cluster set is missing", []string{ownSpec, "  clusterSets: [all, elsewhere]\n"}, dependsOnObject},
-		{"no binding shows the cluster sets", []string{ownSpec, "  numberOfClusters: 2\n", "name: all, namespace: argocd", "name: all, namespace: policies"}, dependsOnObject},
-		{"a variable hides the key", []string{"key: retired", "key: '${LABEL}'"}, dependsOnObject},
-		{"CEL names it", byCEL(`LABELS["tier"] == "gold"`), dependsOnObject},
-		{"CEL searches the keys", byCEL(`LABELS.exists(k, k.startsWith("ti"))`), dependsOnObject},
-		{"CEL searches the values", byCEL(`LABELS["region"] == "eu" && "gold" in LABELS.map(k, LABELS[k])`), dependsOnObject},
-		{"CEL computes the key", byCEL(`LABELS["ti" + "er"] == "gold"`), dependsOnObject},
-		{"CEL computes the key before in", byCEL(`"ti" + "er" in LABELS`), dependsOnObject},
-		{"CEL compares all labels", byCEL(`LABELS != {}`), dependsOnObject},
-		{"CEL names another label", byCEL(`"region" in LABELS && LABELS["region"].startsWith("e") && LABELS.region != "us"`), ""},
-		{"CEL reads no label", byCEL(`managedCluster.metadata.name != "hub"`), ""},
-		{"the hub creates the cluster set", []string{ownSpec, "  clusterSets: [global]\n"}, ""},
-		{"only another Placement matches it", []string{"name: monitoring, namespace: argocd}\nspec: {clusterSets: [all]}\n", "name: monitoring, namespace: argocd}\nspec:\n" + byTier}, ""},
-	} {
-		hub := strings.NewReplacer(test.replacements...).Replace(hubObjects)
-		require.NotEqual(t, hubObjects, hub, test.title)
-		testEdits(t, hub+sitesWithPools(decisionGenerator, ""), deliveryEdit{test.title, "hub/east.yaml", "gold", "silver", test.blocked})
-	}
 }
 
 func TestOtherFormsOfAGeneratorsObjects(t *testing.T) {
@@ -206,14 +164,13 @@ spec: {placementRef: {kind: Placement, name: sites}}
 	testEdits(t, hubObjects+sitesWithPools(generator, ""),
 		deliveryEdit{"a cluster is removed", "hub/east.yaml", "", "", dependsOnObject},
 		deliveryEdit{"the selected label", "hub/east.yaml", "region: eu", "region: us", dependsOnObject},
-		deliveryEdit{"a new label whose key is a field of the set", "hub/east.yaml", "region:", "source: git, region:", ""},
-		deliveryEdit{"another label", "hub/east.yaml", "gold", "silver", ""},
-		deliveryEdit{"a Placement that registers no cluster", "hub/placement.yaml", "[all]", "[eu]", ""},
+		deliveryEdit{"another label", "hub/east.yaml", "gold", "silver", dependsOnObject},
+		deliveryEdit{"a Placement that registers no cluster", "hub/placement.yaml", "[all]", "[eu]", dependsOnObject},
 	)
 	testEdits(t, hubObjects+registration+sitesWithPools(generator, ""),
 		deliveryEdit{"the GitOpsCluster is removed", "hub/gitops.yaml", "", "", dependsOnObject},
 		deliveryEdit{"the Placement that registers the clusters", "hub/placement.yaml", "[all]", "[eu]", dependsOnObject},
-		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", ""},
+		deliveryEdit{"another Placement", "hub/other-placement.yaml", "[all]", "[eu]", dependsOnObject},
 	)
 	for _, value := range []string{"{{metadata.labels.tier}}", `{{index .metadata.labels "tier"}}`, "{{toJson .metadata.labels}}"} {
 		testEdits(t, hubObjects+sitesWithPools("{clusters: {values: {size: '"+value+"'}}}", "  syncPolicy: {preserveResourcesOnDeletion: true}\n"),

@@ -74,20 +74,3 @@ func TestRequireCompleteAcceptsAnUnreadProviderGroup(t *testing.T) {
 	assert.Equal(t, program.ExitOK, got.Code, got)
 	assert.Contains(t, got.Stdout, "provider-group")
 }
-
-func TestRequireCompleteAcceptsTheBumpOfAKappApp(t *testing.T) {
-	const app = `apiVersion: kappctrl.k14s.io/v1alpha1
-kind: App
-metadata: {name: dns, namespace: add-ons}
-spec:
-  fetch: [{imgpkgBundle: {image: "dns:1"}}]
-  template: [{ytt: {}}]
-  deploy: [{kapp: {}}]
-`
-	enterHistory(t, plainFleet.and(edits{"dns.yaml": app}))
-	edits{"dns.yaml": strings.Replace(app, "dns:1", "dns:2", 1)}.write(t)
-
-	got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", "--require-complete")
-	assert.Equal(t, program.ExitOK, got.Code, got)
-	assert.Contains(t, got.Stdout, "tool-assumed")
-}

@@ -357,7 +357,8 @@ data: {values.yaml: "{owner: shop}"}
 
 	host.check(t, noFault, edit)
 	got = host.check(t, answers503, edit)
-	assert.Contains(t, got.Stdout, "rolls 3 machines", "the cache reveals the reader")
+	assert.Equal(t, program.ExitFindings, got.Code, got)
+	assert.Contains(t, got.Stdout, "it may hold variables or values for the objects of Kustomization fleet/platform")
 }
 
 func TestLogOfASlowDownloadHidesSecretVariables(t *testing.T) {

@@ -95,11 +95,11 @@ func TestRefusedConnectionNeverHidesARollout(t *testing.T) {
 	}
 }
 
-// The cached chart shows that the ConfigMap's reader is an add-on, and the cached branch has no part in the edit.
+// The cached chart shows that the ConfigMap's reader is an add-on.
 func TestAddOnWithMachineKeysDuringAnOutage(t *testing.T) {
 	edit := fileEdit{"flux/mesh.yaml", "info", "debug"}
 	host := newFaultyHost(t)
-	host.enterRepository(t, platformInGit+releaseInRange("agent", httpRepository, "valuesFrom: [{kind: ConfigMap, name: mesh}]")+`-- flux/mesh.yaml --
+	host.enterRepository(t, releaseInRange("agent", httpRepository, "valuesFrom: [{kind: ConfigMap, name: mesh}]")+`-- flux/mesh.yaml --
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: mesh, namespace: fleet}

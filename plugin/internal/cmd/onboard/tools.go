@@ -1,6 +1,8 @@
 package onboard
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -12,13 +14,14 @@ import (
 // toolWarnings returns a warning for each tool that pools depend on and that the gate does not run.
 func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	var apps, repos, templates []string
+	isUnread := func(gap render.Gap) bool { return gap.Kind == render.ToolNotRun } // Nothing shows that it has pools.
 	for _, u := range side.Selected() {
 		switch {
 		case !target.MayHidePools(u): // No pool depends on a part that was not rendered.
 		case u.Kind == string(discover.Template):
 			templates = append(templates, u.File)
 		case u.Definition == nil: // This is a plain folder or chart.
-		case u.Definition.GroupKind() == manifest.KappApp:
+		case u.Definition.GroupKind() == manifest.KappApp && !slices.ContainsFunc(u.Gaps, isUnread):
 			apps = append(apps, u.String())
 		case u.Definition.GroupKind() == manifest.GitRepo && hasBundles(u):
 			repos = append(repos, u.String())

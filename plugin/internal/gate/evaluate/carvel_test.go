@@ -205,6 +205,6 @@ func TestAnAppOfKappController(t *testing.T) {
 		"an add-on":                      {change: edited(app("a", git("dns"), "")), omits: "assumption"},
 		"its values":                     {change: withValues("dns", "size: first")},
 		"its computed name":              {change: edited(nameless("dns"))},
-		"an image has an assumption":     {change: edited(app("a", "{imgpkgBundle: {image: first}}", "")), says: "on the assumption that the files that it fetches"},
+		"an image may have pools":        {change: edited(app("a", "{imgpkgBundle: {image: first}}", "")), blocked: "unknown whether the App deploys pools"},
 	})
 }

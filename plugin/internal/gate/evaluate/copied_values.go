@@ -1,7 +1,9 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -15,8 +17,8 @@ import (
 //	ConfigMap platform/images   is in git, and the change edits its machineImage
 //	ConfigMap edge/images-copy  is not in git, and the HelmRelease of a pool takes its values from it
 //
-// Nothing in git has to tie the two together. So the edit counts if nothing visible reads the original, and
-// if its keys suggest machines or its name is that of the missing object.
+// Nothing in git has to tie the two together. So an edit or removal counts if the original has the name of the missing
+// object, or is marked for copying. It also counts if its keys suggest machines, and nothing visible reads it.
 
 // missingValues is a ConfigMap or Secret that git lacks, and from which a unit with pools takes values.
 type missingValues struct {
@@ -34,27 +36,41 @@ func findMissingValues(units []*target.Unit) []missingValues {
 	})
 }
 
-// findPossibleCopy returns the values of a pool that may be a copy of an edited ConfigMap or Secret.
+// findPossibleCopy returns the values of a pool that may be a copy of an edited or removed ConfigMap or Secret.
 func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bool) {
-	if c.action != updated || !c.isKnownChangeOfData(r.baseIsPlain) {
+	if c.action != updated && c.action != deleted || !c.isKnownChangeOfData(r.baseIsPlain) {
 		return missingValues{}, false
 	}
-	original := manifest.SecretOf(c.object())
-	candidates := lists.Filter(r.missingValues(), func(v missingValues) bool { return v.GroupKind == original.GroupKind })
-	if len(candidates) == 0 {
-		return missingValues{}, false
+	missing := r.missingInHead()
+	if c.action == updated { // A removal harms no pool that stops reading the copy.
+		missing = slices.Concat(missing, r.missingInBase())
 	}
-	if !render.EditsMachineValues(candidates[0].reader.Graph().Parse, c.old, c.new) {
-		candidates = lists.Filter(candidates, func(v missingValues) bool { return v.Name == original.Name })
-	}
+	original := manifest.SecretOf(c.old)
+	candidates := lists.Filter(missing, func(v missingValues) bool {
+		return v.GroupKind == original.GroupKind && v.Reference != original && r.readers().sharesCluster(v.reader, c.old)
+	})
 	if len(candidates) == 0 {
 		return missingValues{}, false
 	}
 
-	readers, o := r.readers(), c.object()
-	i := slices.IndexFunc(candidates, func(v missingValues) bool { return readers.sharesCluster(v.reader, o) })
-	if i < 0 || readers.isReadAsValues(o) || readers.isReadByWorkload(o) {
-		return missingValues{}, false
+	if i := slices.IndexFunc(candidates, func(v missingValues) bool { return v.Name == original.Name }); i >= 0 {
+		return candidates[i], true
 	}
-	return candidates[i], true
+	if isMarkedForCopying(c.old) || isMarkedForCopying(c.object()) {
+		return candidates[0], true
+	}
+	hasVisibleReader := r.readers().isReadAsValues(c.old) || r.readers().isReadByWorkload(c.old)
+	return candidates[0], !hasVisibleReader && render.EditsMachineValues(candidates[0].reader.Graph().Parse, c.old, c.new)
+}
+
+// copyingAnnotations let Reflector and kubernetes-replicator copy an object under any name.
+var copyingAnnotations = []string{"reflector.v1.k8s.emberstack.com/reflection-allowed", "replicator.v1.mittwald.de/replication-allowed"}
+
+// isMarkedForCopying is false for a typed Secret, such as a certificate or a registry's login, which holds no values.
+func isMarkedForCopying(o *model.Object) bool {
+	secretType := cmp.Or(o.Find("type").Text(), manifest.SecretTemplate(o).Find("type").Text(), "Opaque")
+	annotations := cmp.Or(manifest.SecretMetadata(o), o.Find("metadata")).Find("annotations")
+	return secretType == "Opaque" && slices.ContainsFunc(copyingAnnotations, func(key string) bool {
+		return strings.EqualFold(annotations.Find(key).Text(), "true")
+	})
 }

@@ -1,11 +1,12 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -27,38 +28,26 @@ import (
 // poolSet is an ApplicationSet of the base that may deliver pools, and that the change keeps.
 type poolSet struct {
 	unit *target.Unit
-	// decisionGenerators and clusterGenerators are its Cluster Decision Resource and Cluster generators.
-	decisionGenerators, clusterGenerators []model.Value
-
-	// These are computed when first needed, and only once, because a change may edit a label of every cluster.
-	selection  func() *selectionIndex
-	selectors  func() selectors
-	labelUses  *manifest.Memo[string, labelUse]
-	labelReads *manifest.Memo[string, bool]
+	// hasDecisionGenerator is for a Cluster Decision Resource generator, and hasClusterGenerator for a Cluster generator.
+	hasDecisionGenerator, hasClusterGenerator bool
 }
 
 func findPoolSets(change *pipeline.Change) (sets []poolSet) {
 	if change.BaseIsPlain() {
 		return nil
 	}
-	selection := sync.OnceValue(func() *selectionIndex { return newSelectionIndex(change.Units.HeadAndBase()) })
 	for _, u := range change.Units.Base {
 		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && u.InBothRevisions()
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
-			sets = append(sets, newPoolSet(u, selection))
+			sets = append(sets, newPoolSet(u))
 		}
 	}
 	return sets
 }
 
-func newPoolSet(u *target.Unit, selection func() *selectionIndex) poolSet {
-	spec := u.Definition.Find("spec")
-	set := poolSet{
-		unit: u, decisionGenerators: argocd.Generators(spec, "clusterDecisionResource"), clusterGenerators: argocd.Generators(spec, "clusters"),
-		selection: selection, labelUses: new(manifest.Memo[string, labelUse]), labelReads: new(manifest.Memo[string, bool]),
-	}
-	set.selectors = sync.OnceValue(set.findSelectors)
-	return set
+func newPoolSet(u *target.Unit) poolSet {
+	has := func(generator string) bool { return len(argocd.Generators(u.Definition.Find("spec"), generator)) > 0 }
+	return poolSet{unit: u, hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters")}
 }
 
 // title names the set in a message. It includes the file, since several management clusters may have a set of this
@@ -67,7 +56,7 @@ func (s poolSet) title() string {
 	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
 }
 
-func (s poolSet) usesClusters() bool { return len(s.decisionGenerators)+len(s.clusterGenerators) > 0 }
+func (s poolSet) usesClusters() bool { return s.hasDecisionGenerator || s.hasClusterGenerator }
 
 // skippedSelectionKinds lists the kinds that clusterSelectionHazard needs, if the parser has left some of them out.
 func skippedSelectionKinds(change *pipeline.Change) []model.GroupKind {
@@ -79,10 +68,10 @@ func skippedSelectionKinds(change *pipeline.Change) []model.GroupKind {
 
 // clusterSelectionHazard says how a change may take clusters from one of the sets, or returns "".
 func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
-	if c.action != updated && c.action != deleted {
+	if c.action == kept {
 		return ""
 	}
-	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(c.old) && set.isEndangeredBy(c) })
+	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) })
 	if len(endangered) == 0 {
 		return ""
 	}
@@ -90,10 +79,12 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 		" may depend on this object, so the change may edit or delete them, and any pools in them"
 }
 
-// isEndangeredBy judges the edit or deletion of an object that the set may read.
+// isEndangeredBy judges the change of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
 	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
 	switch {
+	case c.action == created: // The cluster may exist already, and a taint makes Placements drop it.
+		return mayLosePools && c.new.GroupKind() == kinds.ManagedCluster && len(c.new.Find("spec", "taints").Items()) > 0
 	case c.action == deleted:
 		return mayLosePools
 	case render.IsClusterSecret(c.old):
@@ -101,11 +92,20 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 	case c.mayChangeInvisibly() && mayLosePools:
 		return true
 	}
-	return slices.ContainsFunc(c.fields, func(f field) bool {
-		if key, isLabel := f.labelKey(); isLabel {
-			return c.old.GroupKind() == kinds.ManagedCluster && (s.readsLabel(key) || mayLosePools && s.mayDeselectBy(key, f))
-		}
-		return mayLosePools && f.path[0] != "metadata" && !f.within(harmlessInManagedCluster)
+	// The labels of a ManagedCluster are copied to its cluster Secret, from which they may supply values of the pools.
+	suppliesValues := s.hasClusterGenerator && c.old.GroupKind() == kinds.ManagedCluster
+	if len(editedSelectionLabels(c)) > 0 && (mayLosePools || suppliesValues) {
+		return true
+	}
+	return mayLosePools && slices.ContainsFunc(c.fields, func(f field) bool { return f.path[0] != "metadata" && !f.within(harmlessInManagedCluster) })
+}
+
+// editedSelectionLabels lists the edited labels by which a selector may find an object. It omits those that every
+// upgrade of a chart edits.
+func editedSelectionLabels(c *objectChange) []string {
+	return lists.FilterMap(c.fields, func(f field) (string, bool) {
+		key, isLabel := f.labelKey()
+		return key, isLabel && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
 	})
 }
 

@@ -4,29 +4,47 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findHiddenReader handles a ConfigMap or Secret that no rendered release reads. Suppose that a Kustomization
-// applies a second repository, which was not downloaded. A HelmRelease there may take its machineDeployments
-// from a ConfigMap here. If such keys change, findHiddenReader returns that Kustomization.
-func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
-	if !r.mayHidePools || !c.isKnownChangeOfData(r.baseIsPlain) {
-		return nil, false
+// whyReaderMayBeHidden says how a unit that was not rendered may read a ConfigMap or Secret, or returns "". Suppose
+// that a Kustomization applies a second repository, which was not downloaded. A HelmRelease there may take its
+// machineDeployments from a ConfigMap here. In the Kustomization's own namespace, where Flux looks for the variables
+// of its children, any key counts.
+func (r *relations) whyReaderMayBeHidden(c *objectChange) string {
+	o := c.object()
+	if !r.mayHidePools || !c.isKnownChangeOfData(r.baseIsPlain) || manifest.IsApproval(o) {
+		return ""
 	}
-	candidates := r.unitsWithHiddenReaders()
-	if len(candidates) == 0 || !render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
-		return nil, false
+	candidates := lists.Filter(r.unitsWithHiddenReaders(), func(u *target.Unit) bool {
+		return r.readers().sharesCluster(u, o) && !isUnknownInPlaceOf(u, o)
+	})
+	if len(candidates) == 0 || r.readers().isReadByWorkload(o) {
+		return ""
+	}
+	if render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
+		return "its keys suggest machines, and its reader may be in " + candidates[0].String() + ", which was not rendered"
 	}
 
-	readers, o := r.readers(), c.object()
-	i := slices.IndexFunc(candidates, func(u *target.Unit) bool { return readers.sharesCluster(u, o) })
-	if i < 0 || readers.isReadByWorkload(o) {
-		return nil, false
+	i := slices.IndexFunc(candidates, func(u *target.Unit) bool {
+		return u.IsControllerManaged() && u.Definition.GroupKind() == manifest.Kustomization && u.Namespace == o.Namespace
+	})
+	if i < 0 || c.action == created || c.mayEqualStored() {
+		return ""
 	}
-	return candidates[i], true
+	return "it may hold variables or values for the objects of " + candidates[i].String() + ", which was not rendered"
+}
+
+// isUnknownInPlaceOf reports whether a unit names an object, and what it lacks changes. The unit then needs the approval.
+func isUnknownInPlaceOf(u *target.Unit, o *model.Object) bool {
+	isChanged := func(gap render.Gap) bool {
+		return !gap.Excluded && gap.Extent == render.AnyObjects && !u.OtherSide.HasEqualGap(gap)
+	}
+	return slices.Contains(u.LookedUpObjects, manifest.SecretOf(o)) && slices.ContainsFunc(u.Gaps, isChanged)
 }
 
 // EditsMachineDataOf reports whether a change edits a ConfigMap or Secret through which an unrendered unit

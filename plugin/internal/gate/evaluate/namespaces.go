@@ -20,7 +20,7 @@ func namespaceHazard(c *objectChange, poolNamespaces func() pipeline.PoolNamespa
 	switch {
 	case c.action == kept: // It leaves the manifests, but is not pruned.
 		return ""
-	case manifest.IsWrapper(gk):
+	case manifest.IsWrapper(gk), gk == manifest.ArtifactGenerator:
 		return wrapperHazard(c, poolNamespaces)
 	case manifest.IsNamespace(gk) && c.action != created && hasComputedName(c.old):
 		return computedNamespaceHazard(c, poolNamespaces)
@@ -47,13 +47,14 @@ func hasComputedName(o *model.Object) bool {
 	})
 }
 
-// wrapperHazard is namespaceHazard for an object that embeds manifests, such as a ManifestWork.
+// wrapperHazard is namespaceHazard for an object that embeds manifests, such as a ManifestWork, and for an
+// ArtifactGenerator.
 func wrapperHazard(c *objectChange, poolNamespaces func() pipeline.PoolNamespaces) string {
 	for _, name := range manifest.DeletedNamespaces(c.old, c.new) {
 		switch {
 		case manifest.IsComputed(name) && poolNamespaces().Has(kinds.AnyName):
 			return "the change deletes an embedded Namespace whose name is unknown, and that Namespace may contain a pool or cluster"
-		case poolNamespaces().MayInclude(render.NamespacePattern{Name: name, IsAssumed: true}): // A wrapper may go to any cluster.
+		case poolNamespaces().MayInclude(name):
 			return `this object manages the Namespace "` + name + `", and the change deletes that Namespace. A pool or cluster is in a Namespace of that name, and may be deleted too`
 		}
 	}

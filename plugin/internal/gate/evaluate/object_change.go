@@ -32,6 +32,8 @@ type objectChange struct {
 	// hazard, if set, says how the change may delete or replace machines that do not refer to the object,
 	// as by deleting their Namespace.
 	hazard string
+	// hazardousLabels are the keys of the edited labels that cause the hazard.
+	hazardousLabels []string
 
 	// role is what the object is to Cluster API. If it has none, relation says how it still affects
 	// machines, and whyRelated says that in words.
@@ -76,9 +78,18 @@ func (c *objectChange) isUnrelated() bool {
 // gatesUnknownEffect reports whether the objects of other node managers and the unreviewed upgrades of controllers
 // need an approval. Otherwise they only get a warning, and the wait command skips them.
 func (c *objectChange) gatesUnknownEffect() bool {
-	// An object that is not read from the cluster, or whose variables have no value, seems to change at every sync.
-	mayEqualStored := c.base == clusterBase && (c.action == created || c.action == updated && slices.ContainsFunc(c.new.Placeholders, render.LacksValue))
-	return c.isGated && !mayEqualStored
+	return c.isGated && !c.mayEqualStored()
+}
+
+// mayEqualStored is true for an object that seems to change at every sync, because it is not read from the cluster, or
+// its variables have no value.
+func (c *objectChange) mayEqualStored() bool {
+	return c.base == clusterBase && (c.action == created || c.action == updated && slices.ContainsFunc(c.new.Placeholders, render.LacksValue))
+}
+
+// mayBeMissingFromBase is true for an object that may only look new, because the base may be a dump without its kind.
+func (c *objectChange) mayBeMissingFromBase(baseIsPlain bool) bool {
+	return baseIsPlain && c.action == created
 }
 
 func (c *objectChange) isAcceptedUpdate() bool { return c.action == updated && !c.refused }

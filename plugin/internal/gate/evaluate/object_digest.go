@@ -33,10 +33,13 @@ func (r objectReporter) digestOfFirstDefinition(mgmt management.Cluster, c *obje
 	}
 	written, inputDigests := asWritten(mgmt, c)
 	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
+	// Stored approvals of a new spec have no such labels in their digests.
+	editsOnlyMetadata := !c.mayChangeInvisibly() && !slices.ContainsFunc(c.fields, func(f field) bool { return f.path[0] != "metadata" })
 	var metadata []string
 	for _, section := range []string{"labels", "annotations"} {
 		for key, value := range written.Find("metadata", section).Fields() {
-			if c.mayHaveEffect(field{path: []string{"metadata", section, key}}) {
+			isHazard := section == "labels" && editsOnlyMetadata && slices.Contains(c.hazardousLabels, key)
+			if isHazard || c.mayHaveEffect(field{path: []string{"metadata", section, key}}) {
 				metadata = append(metadata, key+"="+value.Text())
 			}
 		}

@@ -60,8 +60,13 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		adoptionHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
-		clusterSelectionHazard(c, f.relations.poolSets),
 	)
+	if c.hazard == "" {
+		c.hazard, c.hazardousLabels = releaseLabelHazard(c)
+	}
+	if c.hazard == "" {
+		c.hazard, c.hazardousLabels = clusterSelectionHazard(c, f.relations.poolSets), editedSelectionLabels(c)
+	}
 
 	// The other facts are costly, and no rule reads them for these objects.
 	hasOwnVerdict := c.coverage == ownVerdict // as a pool has

@@ -25,9 +25,9 @@ type relations struct {
 	mayHidePools bool
 	// readers has the units of both revisions, and unitsWithHiddenReaders are those among them whose missing
 	// sources may read any ConfigMap or Secret.
-	readers                func() *readerIndex
-	unitsWithHiddenReaders func() []*target.Unit
-	missingValues          func() []missingValues
+	readers                      func() *readerIndex
+	unitsWithHiddenReaders       func() []*target.Unit
+	missingInHead, missingInBase func() []missingValues
 	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
 	unitKeys map[string]bool
 	// unrenderedInputs are the objects that unrendered parts of units read, and renderedInputs those
@@ -77,7 +77,8 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 
 	r.readers = sync.OnceValue(func() *readerIndex { return indexReaders(units) })
 	r.unitsWithHiddenReaders = sync.OnceValue(func() []*target.Unit { return lists.Filter(units, mayHideReaders) })
-	r.missingValues = sync.OnceValue(func() []missingValues { return findMissingValues(units) })
+	r.missingInHead = sync.OnceValue(func() []missingValues { return findMissingValues(change.Units.Head) })
+	r.missingInBase = sync.OnceValue(func() []missingValues { return findMissingValues(change.Units.Base) })
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })

@@ -1,11 +1,13 @@
 package evaluate
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -26,10 +28,14 @@ const (
 	hostsMachines
 	// indirectInput is read by a product such as Rancher, by an operator, or by a release that is not rendered.
 	indirectInput
-	// possibleInput has values for machines, and may be read from a source that was not downloaded.
+	// possibleInput may be read from a source that was not downloaded.
 	possibleInput
 	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
 	embedsManifests
+	// embedsRelease is for a ConfigMap or Secret whose text is a HelmRelease or the like, with values that suggest machines.
+	embedsRelease
+	// mutatesPools is for an admission policy that edits pools or their templates.
+	mutatesPools
 	// definesParts is for the CRD of a part: an object that a pool or Cluster refers to, such as a machine template.
 	definesParts
 )
@@ -96,6 +102,7 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	if c.relation != noRelation {
 		return
 	}
+	hiddenReader := r.whyReaderMayBeHidden(c)
 	if link, found := findInput(r.unrenderedInputs, ref, manifest.SecretOf(o)); found {
 		c.relation = indirectInput
 		c.whyRelated = "this object is an input of " + link.unit + ", which was not rendered"
@@ -103,9 +110,9 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	} else if values, found := r.findPossibleCopy(c); found {
 		c.relation = indirectInput
 		c.whyRelated = values.reader.String() + " reads " + values.Kind + " " + values.Name + ", which is not in the input and may be a copy of this object"
-	} else if link, found := findInput(r.renderedInputs(), ref); found {
+	} else if link, found := findInput(r.renderedInputs(), ref); found && hiddenReader == "" {
 		c.renderedBy = link.unit // It needs no relation, because that release's output shows the effect.
-	} else if c.isWrapper() {
+	} else if c.isWrapper(r.baseIsPlain) {
 		c.relation = embedsManifests
 		c.whyRelated = "this object embeds a pool, a cluster or a template"
 	} else if c.isPrunedInstaller() {
@@ -113,9 +120,14 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 		c.whyRelated = "the objects that it installed are unknown"
 	} else if c.coverage == verdictInput && manifest.SecretOf(o).GroupKind == manifest.Secret {
 		c.renderedBy = "a MachinePool" // It has the user data, and the pool's verdict shows the effect.
-	} else if u, found := r.findHiddenReader(c); found {
-		c.relation = possibleInput
-		c.whyRelated = "its keys suggest machines, and its reader may be in " + u.String() + ", which was not rendered"
+	} else if hiddenReader != "" {
+		c.relation, c.whyRelated = possibleInput, hiddenReader
+	} else if c.editsEmbeddedRelease(r.baseIsPlain) {
+		c.relation = embedsRelease
+		c.whyRelated = "its data has a Flux or Argo CD object whose values suggest machines"
+	} else if c.editsPoolMutation(r.baseIsPlain) {
+		c.relation = mutatesPools
+		c.whyRelated = "this policy mutates pools, clusters or their templates"
 	}
 }
 
@@ -173,11 +185,44 @@ func (c *objectChange) losesLastPool() bool {
 	return c.action == updated && inventory.IsOpaqueWrapper(c.old) && !inventory.IsOpaqueWrapper(c.new)
 }
 
-func (c *objectChange) isWrapper() bool {
+func (c *objectChange) isWrapper(baseIsPlain bool) bool {
 	if c.base == clusterBase && c.object().GroupKind() == manifest.Secret {
 		return false // Secret values are never read from a cluster, so each would look changed
 	}
+	if c.mayEqualStored() || c.mayBeMissingFromBase(baseIsPlain) {
+		return c.old != nil && kinds.EmbedsPlainManifest(c.old) || kinds.EmbedsPlainManifest(c.new)
+	}
 	return embeds(c.old) || embeds(c.new)
+}
+
+// editsEmbeddedRelease reports whether the change adds, edits or removes an entry of a ConfigMap or Secret whose text
+// is the HelmRelease or Application of a cluster, as for a ClusterResourceSet.
+func (c *objectChange) editsEmbeddedRelease(baseIsPlain bool) bool {
+	releasesIn := func(o *model.Object) map[string]string {
+		if o == nil {
+			return nil
+		}
+		entries := manifest.DecodedData(o)
+		maps.DeleteFunc(entries, func(_, text string) bool {
+			return !manifest.ContentMentionedIn(text).Has(manifest.Definitions) || !render.HasMachineValues(text)
+		})
+		return entries
+	}
+	return c.isKnownChangeOfData(baseIsPlain) && !c.mayEqualStored() && !maps.Equal(releasesIn(c.old), releasesIn(c.new))
+}
+
+// editsPoolMutation reports whether the change is known to add, edit or remove a policy that mutates pools.
+func (c *objectChange) editsPoolMutation(baseIsPlain bool) bool {
+	mutates := func(o *model.Object) bool { return o != nil && kinds.MutatesMachines(o) }
+	switch {
+	case !mutates(c.old) && !mutates(c.new), c.mayEqualStored(), c.mayBeMissingFromBase(baseIsPlain):
+		return false
+	case c.action != updated:
+		return true
+	case c.base == clusterBase:
+		return manifest.EditsStoredSpec(c.old, c.new)
+	}
+	return c.mayChangeInvisibly() || slices.ContainsFunc(c.fields, func(f field) bool { return f.path[0] == "spec" })
 }
 
 func embeds(o *model.Object) bool { return o != nil && kinds.EmbedsMachineManifest(o) }

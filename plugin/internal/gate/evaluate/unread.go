@@ -2,9 +2,7 @@ package evaluate
 
 import (
 	"cmp"
-	"path"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -22,7 +20,7 @@ import (
 //   - Its text contains the manifest of a pool or cluster.
 //   - It sets a key that identifies it as values for a chart with machines.
 //   - It has Helm values, and nothing that is rendered from the repository has machines.
-//   - It is named like Helm values, and several of its keys suggest machines.
+//   - It may be Helm values, and several of its keys suggest machines.
 //   - It may reach machines through ytt.
 //
 // The remedy for values is to list the release in the setting `releases`. It is then rendered like
@@ -45,6 +43,7 @@ type scriptInputDetector struct {
 	// valuesOfUninstalledCharts are the files that are known to fit a chart which no release installs.
 	valuesOfUninstalledCharts func() map[string]bool
 	unreferencedValuesFiles   func() []string
+	copiesOfRemoved           func() map[string][]string
 }
 
 func newScriptInputDetector(change *pipeline.Change, machineKinds []kinds.Link) scriptInputDetector {
@@ -56,6 +55,7 @@ func newScriptInputDetector(change *pipeline.Change, machineKinds []kinds.Link) 
 		charts:                    sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
 		valuesOfUninstalledCharts: sync.OnceValue(func() map[string]bool { return findValuesOfUninstalledCharts(change) }),
 		unreferencedValuesFiles:   sync.OnceValue(change.UnreadValues),
+		copiesOfRemoved:           sync.OnceValue(change.CopiesOfRemovedFiles),
 	}
 }
 
@@ -81,16 +81,16 @@ func (d scriptInputDetector) riskOfUnreferencedFile(name string) *fileRisk {
 	return d.riskFromMachineKeys(name)
 }
 
-// riskFromMachineKeys recognizes edited values of a cluster's chart that the repository does not have. One key
+// riskFromMachineKeys recognizes edited or removed values of a cluster's chart that the repository does not have. One key
 // is not enough, since an add-on may have kubernetesVersion too.
 func (d scriptInputDetector) riskFromMachineKeys(name string) *fileRisk {
 	file := d.change.Files[name]
-	isNamedAsValues := strings.Contains(path.Base(name), "values") && !chart.IsExample(name)
-	if !isNamedAsValues || !file.ChangesValues() || d.valuesOfUninstalledCharts()[name] {
+	if chart.IsExample(name) || !file.InBase() || !file.ChangesValues() || d.valuesOfUninstalledCharts()[name] {
 		return nil
 	}
-	before, after := file.Manifests()
-	if before == nil || after == nil {
+	before, _ := file.Manifests()
+	isOnlyMoved := !file.InHead() && len(d.copiesOfRemoved()[name]) > 0
+	if before == nil || isOnlyMoved {
 		return nil
 	}
 	keys := render.MachineKeysOf(before.Document())

@@ -64,7 +64,7 @@ func TestTheValuesOfAMissingChartBesideOtherPools(t *testing.T) {
 		"two keys of machines block": {change: edited("prod/values.yaml", cluster), blocked: "they set kubernetesVersion and nodeGroups"},
 		"one passes":                 {change: edited("dns/values.yaml", "kubernetesVersion: first\nttl: 5")},
 		"so does an example":         {change: edited("examples/values.yaml", cluster)},
-		"the file of another tool":   {change: edited("talconfig.yaml", cluster)},
+		"any name blocks":            {change: edited("envs/prod.yaml", cluster), blocked: "they set kubernetesVersion and nodeGroups"},
 		"and a new cluster":          {change: adding(pool, file("prod/values.yaml", cluster))},
 	})
 }

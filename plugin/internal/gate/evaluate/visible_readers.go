@@ -11,7 +11,7 @@ import (
 )
 
 // readerIndex says which units deliver a ConfigMap or Secret, and which visibly read it. A visible reader explains
-// why the object exists, so that no hidden reader and no copy is assumed.
+// why the object exists, which speaks against a hidden reader or a copy.
 type readerIndex struct {
 	deliverers map[model.Reference][]*target.Unit
 	// valueReaders take Helm values or variables from an object. They and workloads are only of units that are applied.

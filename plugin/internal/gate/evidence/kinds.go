@@ -175,7 +175,7 @@ var kinds = []Kind{
 	},
 	{
 		ID:       "tool-assumed",
-		Title:    "A change passes on an assumption about a runtime extension or kapp-controller, because the plugin runs neither",
+		Title:    "A change passes on an assumption about a runtime extension, which the plugin does not run",
 		Fix:      "Try the change on a test cluster, or follow the advice in the report.",
 		Optional: true,
 	},
@@ -578,7 +578,7 @@ var kinds = []Kind{
 	{
 		ID:    "embedded",
 		Title: "A script or an embedded document contains a secret, and some changes to it are not detected",
-		Fix:   "If an earlier release wrote the RenderPin, run `render-version pin`. Otherwise use --open-embedded for a document, or give the secret the same dummy value in all renders.",
+		Fix:   "If an earlier release wrote the RenderPin, run `render-version pin`. Otherwise use --open-embedded.",
 	},
 	{
 		ID:       "unequal-fields",

@@ -35,7 +35,7 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 		if strings.HasSuffix(kind, "List") || kinds(model.GroupKind{Group: group, Kind: kind}) {
 			return false
 		}
-		if bytes.Contains(text, []byte(DesiredLabel)) || wrappers && machine.MayEmbed(text) {
+		if bytes.Contains(text, []byte(DesiredLabel)) || wrappers && (machine.MayEmbed(text) || machine.MayMutate(model.GroupKind{Group: group, Kind: kind})) {
 			return false
 		}
 		if len(text) > 0 && manifest.MayBeMistyped(apiVersion, kind) {
@@ -47,7 +47,7 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 }
 
 // ReadsWrappers reports whether a selection includes wrappers: kinds such as ManifestWork that embed
-// pools. It then also gets objects of any other kind that embed one.
+// pools. It then also gets objects of any other kind that embed one, and the policies that mutate one.
 func ReadsWrappers(kinds func(model.GroupKind) bool) bool {
 	return kinds(model.GroupKind{Group: wellknown.OCMWorkGroup, Kind: "ManifestWork"})
 }

@@ -6,8 +6,7 @@ import (
 )
 
 // DescribeAssumptions returns a note for each changed gap (a part that could not be rendered) that
-// passes only on an assumption. --require-complete refuses one about unreadable inputs, and accepts one
-// about a tool that is not run.
+// passes only on an assumption. --require-complete refuses such a note.
 func DescribeAssumptions(gaps []Gap) model.Result {
 	var notes []model.NotEvaluated
 	seen := map[string]bool{}
@@ -31,12 +30,6 @@ func assumptionNote(g Gap) model.NotEvaluated {
 	}
 
 	because := g.Unit.String() + " passes on the assumption that " + g.Assumption
-	if g.Kind == render.ToolNotRun {
-		return model.NotEvaluated{
-			ID: "tool-assumed", Because: because,
-			How: model.RenderAdvice + ", or name the " + g.Unit.Kind + " with --unrelated if it creates no machines",
-		}
-	}
 	return model.NotEvaluated{
 		ID: "opaque-value", Because: because,
 		How: "encrypt individual values with SOPS instead of the whole file, so that the keys stay readable, or decrypt and " + model.RenderAdvice,

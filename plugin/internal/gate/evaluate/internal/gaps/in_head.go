@@ -1,6 +1,8 @@
 package gaps
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -17,6 +19,9 @@ import (
 //   - It is unchanged, but pools may lose their Namespace or get another ConfigMap (risks.go).
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
 func (f *finder) addHeadGap(u *target.Unit, gap render.Gap) {
+	if gap.NeedsKnownEdit && f.mayEqualStored(u) {
+		return
+	}
 	hasRisks := f.renderedRisks(u).exist() // A Namespace can leave one of two equal folders, and no gap changes.
 	g := Gap{Gap: gap, Unit: u, Changed: hasRisks || f.gapChanged(u, gap), ApprovalDigest: ApprovalDigest(u, gap)}
 	if gap.LeavesOutputUsable() && !hasRisks {
@@ -68,6 +73,19 @@ func (f *finder) gapChanged(u *target.Unit, gap render.Gap) bool {
 		return true
 	}
 	return !u.BaseVersion().HasEqualGap(gap) && !isUnchangedBrokenFolder(u, gap)
+}
+
+// mayEqualStored reports whether the base is a cluster or a dump that does not show an edit of a unit's definition.
+func (f *finder) mayEqualStored(u *target.Unit) bool {
+	if !f.change.Live && !f.change.BaseIsPlain() {
+		return false
+	}
+	base := f.change.Scopes[0].Base // Such a base is a single management cluster.
+	if base == nil || u.Definition == nil || slices.ContainsFunc(u.Definition.Placeholders, render.LacksValue) {
+		return true
+	}
+	stored, wasRead := base.Get(u.Definition.GroupKind(), u.Definition.Namespace, u.Definition.Name)
+	return !wasRead || !manifest.EditsStoredSpec(stored, u.Definition.Object)
 }
 
 // isAppliedWrapper reports whether the unit is a ManifestWork or the like that a cluster or dump already has.

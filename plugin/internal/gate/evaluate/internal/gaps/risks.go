@@ -1,7 +1,9 @@
 package gaps
 
 import (
+	"bytes"
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,7 +27,7 @@ import (
 //	charts/base/values.yaml                 the change edits namespaces: [fleet, tools] to [tools]
 //
 // apply.CompareAppSet renders the chart in both revisions, with placeholders for the generator's parameters. The
-// change needs an approval if a deleted Namespace matches one with pools on the same server:
+// change needs an approval if a deleted Namespace matches one with pools:
 //
 //	The chart                                                Result
 //	renders fleet in both revisions                          passes
@@ -107,7 +109,7 @@ func (f *finder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.L
 	hasGuesses := slices.Contains(possible, kinds.Link{Kind: manifest.Namespace.Kind, Name: render.ComputedName})
 	for _, name := range namespacesAmong(possible) {
 		names = append(names, f.poolNamespaces().Matching(name)...)
-		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(render.NamespacePattern{Name: name, IsAssumed: true}) && f.onlyParameterSelects(u, name) {
+		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(name) && (f.onlyParameterSelects(u, name) || f.editsNamespaceTemplate(u)) {
 			names = append(names, name)
 		}
 	}
@@ -129,6 +131,22 @@ func (f *finder) onlyParameterSelects(u *target.Unit, namespace string) bool {
 	isIt := func(o render.SourceObject) bool { return manifest.IsNamespace(o.GroupKind()) && o.Name == namespace }
 	base, _ := f.revisionsOfAppSet(u)
 	return u == base && !slices.ContainsFunc(lists.FlatMap(u.Gaps, render.PossibleObjects), isIt)
+}
+
+var namespaceKindLine = regexp.MustCompile(`(?m)^kind: *["']?(Namespace|Project)\b`)
+
+// editsNamespaceTemplate reports whether the change edits a template of an ApplicationSet that has a Namespace. The
+// edit may be of a condition that a generator's parameter decides.
+func (f *finder) editsNamespaceTemplate(u *target.Unit) bool {
+	base, _ := f.revisionsOfAppSet(u)
+	return u == base && slices.ContainsFunc(u.InputFiles, func(name string) bool {
+		file, isChanged := f.change.Files[name]
+		if !isChanged {
+			return false
+		}
+		before, after := file.Texts()
+		return namespaceKindLine.Match(before) && bytes.Contains(slices.Concat(before, after), []byte("{{"))
+	})
 }
 
 // revisionsOfAppSet returns both revisions of an ApplicationSet, with nil for one that lacks it. Both are nil if u is
@@ -164,7 +182,7 @@ func (f *finder) findRenderedRisks(u *target.Unit) (risks gapRisks) {
 	change := f.compareAppSet(u)
 	for _, namespace := range lists.Distinct(change.DeletedNamespaces) {
 		if f.poolNamespaces().MayInclude(namespace) || f.supportingNamespaces().MayInclude(namespace) {
-			risks.namespaces = append(risks.namespaces, namespace.Name)
+			risks.namespaces = append(risks.namespaces, namespace)
 			risks.blocksDespiteUnrelated = true
 		}
 	}
