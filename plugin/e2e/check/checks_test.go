@@ -222,7 +222,11 @@ func TestChecksExplainThePoolsOfACluster(t *testing.T) {
 	server := fakekube.New(t)
 	// The server does not convert the status, so the pool seems to roll. Then only a Machine without an instance needs its Secret.
 	// A rolling update would remove that Machine.
-	server.Add(t, strings.NewReplacer("    phase: Running\n    nodeRef:\n      name: workers-3\n", "", "type: RollingUpdate", "type: OnDelete").Replace(fixture.Read(t, dump)))
+	edit := strings.NewReplacer(
+		"    phase: Running\n    nodeRef:\n      name: workers-3\n", "",
+		"    strategy:\n      type: RollingUpdate", "    rollout: {strategy: {type: OnDelete}}\n    strategy:\n      type: OnDelete",
+	)
+	server.Add(t, edit.Replace(fixture.Read(t, dump)))
 
 	args := "-f " + dump + " --base live --now 2026-09-20T10:30:00Z --kubeconfig " + server.Kubeconfig(t, "", "hub")
 	assert.NotContains(t, failingRules(t, "", args), rule)
