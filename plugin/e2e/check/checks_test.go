@@ -220,13 +220,8 @@ func TestChecksExplainThePoolsOfACluster(t *testing.T) {
 	dump := casetest.Copy(t, "user-data-missing") + "/input.yaml"
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
-	// The server does not convert the status, so the pool seems to roll. Then only a Machine without an instance needs its Secret.
-	// A rolling update would remove that Machine.
-	edit := strings.NewReplacer(
-		"    phase: Running\n    nodeRef:\n      name: workers-3\n", "",
-		"    strategy:\n      type: RollingUpdate", "    rollout: {strategy: {type: OnDelete}}\n    strategy:\n      type: OnDelete",
-	)
-	server.Add(t, edit.Replace(fixture.Read(t, dump)))
+	// New machines always need the pool's current Secret.
+	server.Add(t, strings.Replace(fixture.Read(t, dump), "    name: user-data-workers-c3481e6f", "    name: renamed", 1))
 
 	args := "-f " + dump + " --base live --now 2026-09-20T10:30:00Z --kubeconfig " + server.Kubeconfig(t, "", "hub")
 	assert.NotContains(t, failingRules(t, "", args), rule)
