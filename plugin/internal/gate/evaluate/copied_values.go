@@ -57,20 +57,38 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 		return candidates[i], true
 	}
 	if isMarkedForCopying(c.old) || isMarkedForCopying(c.object()) {
-		return candidates[0], true
+		if i := slices.IndexFunc(candidates, func(v missingValues) bool { return v.mayReadKeyOf(c.old) || v.mayReadKeyOf(c.object()) }); i >= 0 {
+			return candidates[i], true
+		}
 	}
 	hasVisibleReader := r.readers().isReadAsValues(c.old) || r.readers().isReadByWorkload(c.old)
 	return candidates[0], !hasVisibleReader && render.EditsMachineValues(candidates[0].reader.Graph().Parse, c.old, c.new)
 }
 
+// mayReadKeyOf is false if an object has none of the keys from which a HelmRelease takes these values, as a token
+// that is copied to many namespaces has not.
+func (v missingValues) mayReadKeyOf(o *model.Object) bool {
+	data, def := manifest.DecodedData(o), v.reader.Definition
+	if len(data) == 0 || def == nil || def.GroupKind() != manifest.HelmRelease {
+		return true
+	}
+	return slices.ContainsFunc(def.Find("spec", "valuesFrom").Items(), func(from model.Value) bool {
+		_, found := data[cmp.Or(from.Find("valuesKey").Text(), "values.yaml")]
+		return found
+	})
+}
+
 // copyingAnnotations let Reflector and kubernetes-replicator copy an object under any name.
 var copyingAnnotations = []string{"reflector.v1.k8s.emberstack.com/reflection-allowed", "replicator.v1.mittwald.de/replication-allowed"}
 
-// isMarkedForCopying is false for a typed Secret, such as a certificate or a registry's login, which holds no values.
 func isMarkedForCopying(o *model.Object) bool {
-	secretType := cmp.Or(o.Find("type").Text(), manifest.SecretTemplate(o).Find("type").Text(), "Opaque")
 	annotations := cmp.Or(manifest.SecretMetadata(o), o.Find("metadata")).Find("annotations")
-	return secretType == "Opaque" && slices.ContainsFunc(copyingAnnotations, func(key string) bool {
+	return !isTypedSecret(o) && slices.ContainsFunc(copyingAnnotations, func(key string) bool {
 		return strings.EqualFold(annotations.Find(key).Text(), "true")
 	})
+}
+
+// isTypedSecret is true for a Secret such as a certificate or a registry's login, which holds no values.
+func isTypedSecret(o *model.Object) bool {
+	return cmp.Or(o.Find("type").Text(), manifest.SecretTemplate(o).Find("type").Text(), "Opaque") != "Opaque"
 }

@@ -33,7 +33,7 @@ func (r *relations) whyReaderMayBeHidden(c *objectChange) string {
 	i := slices.IndexFunc(candidates, func(u *target.Unit) bool {
 		return u.IsControllerManaged() && u.Definition.GroupKind() == manifest.Kustomization && u.Namespace == o.Namespace
 	})
-	if i < 0 || c.action == created || c.mayEqualStored() {
+	if i < 0 || c.action == created || c.mayEqualStored() || isTypedSecret(o) {
 		return ""
 	}
 	return "it may hold variables or values for the objects of " + candidates[i].String() + ", which was not rendered"
