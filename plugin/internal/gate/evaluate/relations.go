@@ -112,20 +112,28 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 		c.whyRelated = values.reader.String() + " reads " + values.Kind + " " + values.Name + ", which is not in the input and may be a copy of this object"
 	} else if link, found := findInput(r.renderedInputs(), ref); found && hiddenReader == "" {
 		c.renderedBy = link.unit // It needs no relation, because that release's output shows the effect.
-	} else if c.isWrapper(r.baseIsPlain) {
+	} else {
+		r.classifyByContent(c, hiddenReader)
+	}
+}
+
+// classifyByContent is for an object whose effect no known reader shows. hiddenReader says why it may have another.
+func (r *relations) classifyByContent(c *objectChange, hiddenReader string) {
+	switch {
+	case c.isWrapper(r.baseIsPlain):
 		c.relation = embedsManifests
 		c.whyRelated = "this object embeds a pool, a cluster or a template"
-	} else if c.isPrunedInstaller() {
+	case c.isPrunedInstaller():
 		c.relation = makesMachines
 		c.whyRelated = "the objects that it installed are unknown"
-	} else if c.coverage == verdictInput && manifest.SecretOf(o).GroupKind == manifest.Secret {
+	case c.coverage == verdictInput && manifest.SecretOf(c.object()).GroupKind == manifest.Secret:
 		c.renderedBy = "a MachinePool" // It has the user data, and the pool's verdict shows the effect.
-	} else if hiddenReader != "" {
+	case hiddenReader != "":
 		c.relation, c.whyRelated = possibleInput, hiddenReader
-	} else if c.editsEmbeddedRelease(r.baseIsPlain) {
+	case c.editsEmbeddedRelease(r.baseIsPlain):
 		c.relation = embedsRelease
 		c.whyRelated = "its data has a Flux or Argo CD object whose values suggest machines"
-	} else if c.editsPoolMutation(r.baseIsPlain) {
+	case c.editsPoolMutation(r.baseIsPlain):
 		c.relation = mutatesPools
 		c.whyRelated = "this policy mutates pools, clusters or their templates"
 	}
