@@ -223,6 +223,11 @@ func (g gated) testRapidRevisions(t *testing.T) {
 		requireApplied(overtake(&g.kubelet.starts, unapprovedVersion, approvedVersion))
 		require.False(t, overtake(&g.kubelet.results, approvedVersion, unapprovedVersion))
 	}
+	// The gate blocks a large scale-down, so the pool shrinks by at most five machines at a time. push adds one.
+	for replicas = wanted[len(wanted)-1]; replicas > 10; {
+		replicas -= 6
+		requireApplied(g.await(t, push(approvedVersion)))
+	}
 	replicas = 4
 	requireApplied(g.await(t, push(approvedVersion)))
 
