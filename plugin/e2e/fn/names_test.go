@@ -19,7 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-var findingLine = regexp.MustCompile(`(?m)^(error|warning|info) (\S+) .*?: (.*)$`)
+var findingLine = regexp.MustCompile(`(?m)^(error|warning|info) (\S+) `)
 
 // TestIntegrationFunctionEqualsCheckOfTheBuild runs the function inside the real kustomize, where it
 // sees unfinished names, and check on what that build prints.
