@@ -193,11 +193,8 @@ func (t tool) installations(u *Unit) []installation {
 	})
 }
 
-// withinMinor matches a version or a range that stays within one minor version, and captures that.
-var withinMinor = regexp.MustCompile(`^[~=]?v?(\d+\.\d+)(\.[\w*.+-]+)?$`)
-
-// installationsByChart lists a unit's published charts of the tool. Their Helm is unknown, and any minor version of
-// a chart may bring another. A release for a workload cluster does not count.
+// installationsByChart lists a unit's published charts of the tool. Their Helm is unknown, because values
+// can choose another image. A release for a workload cluster does not count.
 func (t tool) installationsByChart(n *node) []installation {
 	if !n.isPlanned() || n.destination != "" {
 		return nil
@@ -210,7 +207,7 @@ func (t tool) installationsByChart(n *node) []installation {
 			id:           manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, c.Name),
 			title:        "the chart " + c.Name + " of " + n.id.Kind + " " + n.id.Name,
 			chartVersion: c.Version,
-			series:       "chart " + withinMinor.ReplaceAllString(c.Version, "$1"),
+			series:       seriesOfChart(c),
 		}, true
 	})
 }
