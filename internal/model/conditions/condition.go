@@ -34,7 +34,7 @@ func (c Condition) False() bool { return c.Status == "False" }
 // Severity returns Error, Warning, Info or "". Only v1beta1 has one. An activity that the provider
 // refuses to start counts as Error.
 func (c Condition) Severity() string {
-	if c.isRefusedActivity() {
+	if c.IsRefusedActivity() {
 		return "Error"
 	}
 	return c.Value.Find("severity").Text()

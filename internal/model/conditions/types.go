@@ -116,13 +116,13 @@ func (c Condition) Role() Role {
 // TracksRolloutOrScaling reports whether the type is abnormal only while a rollout, scaling or a provider's update runs.
 func TracksRolloutOrScaling(c Condition) bool {
 	if c.Role() == ProviderDefined {
-		return c.typeEndsIn(finiteWorkSuffixes) && !c.isRefusedActivity()
+		return c.typeEndsIn(finiteWorkSuffixes) && !c.IsRefusedActivity()
 	}
 	return c.Role() == RolloutProgress
 }
 
-// isRefusedActivity reports whether a provider says that an activity, such as an upgrade, could not start.
-func (c Condition) isRefusedActivity() bool {
+// IsRefusedActivity reports whether a provider says that an activity, such as an upgrade, could not start.
+func (c Condition) IsRefusedActivity() bool {
 	saysWhyNot := c.False() && c.Message != ""
 	return saysWhyNot && provider.IsRefusableActivity(c.Type)
 }
@@ -132,7 +132,7 @@ func IsActivityType(c Condition) bool {
 	if c.Role() == RolloutProgress {
 		return true
 	}
-	return c.typeEndsIn(activitySuffixes) && !c.isRefusedActivity()
+	return c.typeEndsIn(activitySuffixes) && !c.IsRefusedActivity()
 }
 
 // IsReadinessType reports whether the type ends in Ready, Healthy or a similar word, and so should be True.
@@ -146,7 +146,7 @@ func IsAbnormal(c Condition) bool {
 	switch {
 	case c.Type == "", role == Setting, c.isArchWarningOnly():
 		return false
-	case c.isRefusedActivity():
+	case c.IsRefusedActivity():
 		return true
 	case c.typeEndsIn(activitySuffixes), c.typeEndsIn(faultSuffixes):
 		return c.True()

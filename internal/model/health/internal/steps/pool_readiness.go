@@ -70,6 +70,11 @@ func merelyNotReady(c tree.Condition) bool {
 // readinessStart returns when the wait began, without the time in which the pool could not have been ready.
 func readinessStart(in *Input, unmet Unmet) time.Time {
 	start := unmet.Since
+	// ROSA can refuse an upgrade with another message at each retry, which renews the condition's time.
+	if unmet.Condition.IsRefusedActivity() {
+		return tree.Earliest(start, conditions.FieldEditedAt(unmet.Object.Object, "spec", "version"))
+	}
+
 	// A pool that is still starting had to wait for its cluster.
 	if !conditions.IsFailure(unmet.Condition) && in.Tree.Availability != tree.Available {
 		start = tree.Latest(start, in.Tree.ClusterReadyAt())
