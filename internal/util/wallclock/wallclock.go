@@ -1,5 +1,6 @@
-// Package wallclock tells the time by which a command measures its grace periods. A test of a whole
-// command replaces it, so that no period ends because the machine is slow, and none has to be waited out.
+// Package wallclock tells the time by which a command measures its grace periods. wait sets it to the
+// API server's time. A test of a whole command replaces it, so that no period ends because the machine is
+// slow, and none has to be waited out.
 package wallclock
 
 import (

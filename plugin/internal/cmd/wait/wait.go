@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/wallclock"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
@@ -166,7 +167,17 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	defer o.observer.Close()
-	return o.pollUntilDecided(ctx, r, out, deadline)
+	return o.pollUntilDecided(o.withServerClock(ctx), r, out, deadline)
+}
+
+// withServerClock measures periods by the API server's clock, which also dates the edits and conditions.
+// With a local clock that is ahead, a controller would seem to have had its time to react.
+func (o *Options) withServerClock(ctx context.Context) context.Context {
+	offset, err := live.ClockOffset(ctx, o.Config)
+	if err != nil {
+		return ctx // The first poll reports a server that cannot be reached.
+	}
+	return wallclock.With(ctx, func() time.Time { return wallclock.Now(ctx).Add(offset) })
 }
 
 func (o *Options) checkConnection() error {
