@@ -10,6 +10,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"time"
 )
 
 func main() {
@@ -72,9 +73,5 @@ func run(s suite, runs int, only, out string) (err error) {
 	if out == "" || only != "" {
 		return nil
 	}
-	release, err := releaseOf(s.binary)
-	if err != nil {
-		return err
-	}
-	return writeFile(out, fmt.Sprintf(page, pageTable(rows), s.clusters, s.pools, release, runs, hardware()))
+	return writeFile(out, fmt.Sprintf(page, pageTable(rows), s.clusters, s.pools, time.Now().Format("January 2006"), runs, hardware()))
 }

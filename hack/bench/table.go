@@ -4,7 +4,6 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
-	"os/exec"
 	"regexp"
 	"runtime"
 	"slices"
@@ -71,15 +70,6 @@ func (r row) String() string {
 		}
 	}
 	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %s |", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, memory)
-}
-
-// releaseOf returns the release that a build of the plugin belongs to, such as v0.17.0 for v0.17.0-dev.
-func releaseOf(binary string) (string, error) {
-	out, err := exec.Command(binary, "version").Output()
-	if err != nil {
-		return "", fmt.Errorf("%s version: %w", binary, err)
-	}
-	return regexp.MustCompile(`v\d+\.\d+\.\d+`).FindString(string(out)), nil
 }
 
 func hardware() string {

@@ -23,7 +23,7 @@ kind: Kustomization
 metadata: {name: clusters, namespace: farm}
 spec: {path: ./clusters, prune: true, sourceRef: {kind: GitRepository, name: fleet}}
 `
-	adviceOnOrder = "docs/guides/flux.md#delete-a-cluster"
+	adviceOnOrder = "docs/guides/blocked.md#delete-a-cluster"
 )
 
 var (

@@ -37,8 +37,6 @@ func parentOf(page string) (parent string, found bool) {
 	switch folder := path.Dir(page); {
 	case folder == "docs/reference", folder == "docs/providers", folder == "docs/limits":
 		return folder + ".md", true
-	case page == "docs/older-releases.md":
-		return "docs/upgrading.md", true
 	case page == "docs/architecture.md":
 		return "CONTRIBUTING.md", true
 	}

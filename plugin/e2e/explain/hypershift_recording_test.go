@@ -14,7 +14,7 @@ import (
 )
 
 // recording is one file of testdata/hypershift: states that HyperShift's NodePool controller went through,
-// as testdata/unseen-input.md describes. It has each version of an object once, and refers to it by index.
+// as the README there describes. It has each version of an object once, and refers to it by index.
 type recording struct {
 	Objects   []json.RawMessage
 	Snapshots []snapshot

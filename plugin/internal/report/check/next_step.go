@@ -63,7 +63,7 @@ func (v *Verdict) deletionOrderSteps() []Step {
 	return []Step{{
 		Text: "To delete " + display.Some(clusters, shownExamples) + ", first remove only the manifest of the Cluster, and the rest once the Cluster is gone. " +
 			"That takes two changes, but pruning everything at once can leave cloud resources behind.",
-		Guide: project.FileURL("docs/guides/flux.md") + "#delete-a-cluster",
+		Guide: project.FileURL("docs/guides/blocked.md") + "#delete-a-cluster",
 	}}
 }
 
