@@ -27,6 +27,11 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	}
 	c := &Change{Mode: mode, head: head, base: base, Units: new(target.Comparison)}
 
+	if c.BaseIsPlain() {
+		if err := head.renderWithKnownHelm3(); err != nil {
+			return nil, err
+		}
+	}
 	headUnits, baseUnits := c.selectedUnits()
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
 	if head.Plain != nil && len(headUnits) == 0 { // The head has only plain manifests.
@@ -42,6 +47,24 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 		return nil, err
 	}
 	return c, nil
+}
+
+// renderWithKnownHelm3 renders pools again if git shows that Helm 3 delivers them. Two revisions need that only if
+// their edits differ by version, but a cluster has the output of the real Helm.
+func (s *Side) renderWithKnownHelm3() error {
+	units := lists.Filter(s.Selected(), func(u *render.Unit) bool {
+		if !u.MayDifferInHelm3() || u.Graph().Live != nil { // A preflight does not see the manifests that install Flux.
+			return false
+		}
+		return u.ShowsPools() && u.Helm() == render.Helm3
+	})
+	if len(units) == 0 {
+		return nil
+	}
+	if err := render.SwitchToHelm3(units); err != nil {
+		return err
+	}
+	return s.Render(isSelected)
 }
 
 // storedObjects returns the objects of a base that needed no rendering, or nil.

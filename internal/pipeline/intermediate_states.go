@@ -36,6 +36,7 @@ func (c *Change) findIntermediateStates(options apply.Options, singleCluster boo
 	order := apply.NewSyncOrder(c.Units.Base)
 	for _, head := range target.DeliveredUnits(c.Units.Head) {
 		unitStates, failed := renderUnitStates(order, head)
+		unitStates = append(unitStates, c.statesWithStoredDefinition(order, head)...)
 		unrendered = append(unrendered, failed...)
 		for _, unitState := range unitStates {
 			states = withUnitState(states, unitState)
@@ -55,6 +56,27 @@ func (c *Change) findIntermediateStates(options apply.Options, singleCluster boo
 		states[i].Change = inState
 	}
 	return states, unrendered
+}
+
+// statesWithStoredDefinition is renderUnitStates for a base that is a cluster or a dump. Such a base lacks the old files,
+// but it has the old spec, with which the controller may sync the new ones.
+func (c *Change) statesWithStoredDefinition(order apply.SyncOrder, head *target.Unit) []UnitState {
+	base := head.OtherSide
+	if base == nil || !base.FromCluster || apply.SyncsOnlyOnRequest(base) || !mayDeliverMachines(head) {
+		return nil
+	}
+	output := c.oldDefinitionRenders[oldDefinitionKey(base)]
+	if output == nil || !output.Rendered() || ignoresChartEdits(base, output) || sameObjects(output, head.Unit) {
+		return nil
+	}
+	// The old spec may name a ConfigMap that git no longer has, such as one with a hash in its name.
+	lostInGit := func(ref model.Reference) bool { return !slices.Contains(head.MissingValueSources(), ref) }
+	states, _ := order.IntermediateStates(base) // Only the files and the spec differ, so there is at most one.
+	if len(states) == 0 || slices.ContainsFunc(output.MissingValueSources(), lostInGit) {
+		return nil
+	}
+	distinct, _ := candidate{states[0], OtherOrder, output}.distinctStates(head) // No unit below a stored one has gaps in a state.
+	return distinct
 }
 
 // withUnitState adds the state of a unit to the first IntermediateState that can take it, so that a commit which

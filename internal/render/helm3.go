@@ -37,12 +37,21 @@ func (u *Unit) ObjectsOfHelm3() (objects []*Object, ok bool) {
 	}
 
 	n := u.node.outputNode()
+	fails := func(out *Output) bool { return slices.ContainsFunc(out.Gaps, Gap.StopsBuild) }
+	failsOnlyInHelm3 := !fails(n.output) && fails(n.outputOfHelm3())
+	return n.outputOfHelm3().Objects, !failsOnlyInHelm3
+}
+
+// PossibleSourcesOfHelm3 lists the possible sources of a rendered ApplicationSet, which then render as Helm 3 would.
+func (u *Unit) PossibleSourcesOfHelm3() []PossibleSource {
+	return lists.FlatMap(u.node.outputNode().outputOfHelm3().Gaps, PossibleSources)
+}
+
+func (n *node) outputOfHelm3() *Output {
 	if n.helm3Output == nil {
 		n.helm3Output = n.renderWithHelm3()
 	}
-	fails := func(out *Output) bool { return slices.ContainsFunc(out.Gaps, Gap.StopsBuild) }
-	failsOnlyInHelm3 := !fails(n.output) && fails(n.helm3Output)
-	return n.helm3Output.Objects, !failsOnlyInHelm3
+	return n.helm3Output
 }
 
 // LimitOfHelm3 returns the gap of a unit that reaches a limit of the plugin only when it is rendered as

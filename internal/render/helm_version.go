@@ -37,7 +37,7 @@ func (u *Unit) installations() []installation {
 	switch {
 	case u.Definition == nil:
 		return nil
-	case u.Definition.GroupKind() == manifest.Application:
+	case u.Definition.GroupKind() == manifest.Application, u.Definition.GroupKind() == manifest.ApplicationSet:
 		return argoCD.installations(u)
 	case u.Definition.GroupKind() == manifest.HelmRelease:
 		return helmController.installations(u)

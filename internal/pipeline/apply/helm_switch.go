@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -54,6 +55,31 @@ func editsInHelm3(u *target.Unit) []edit {
 // mayBringOtherHelm reports whether the change may switch the Helm of a unit, although no switch is known.
 func mayBringOtherHelm(u *target.Unit) bool { return u.HelmSwitch != nil && !changesHelm(u) }
 
+// possibleDifferencesInHelm3 is differencesInHelm3 for the Applications that an ApplicationSet may generate from data
+// outside git.
+func possibleDifferencesInHelm3(set *target.Unit) (fields []string) {
+	withMachines := lists.Filter(set.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
+	objectsOf := func(source render.PossibleSource) []*render.Object {
+		return lists.Map(source.Render().Objects, func(o render.SourceObject) *render.Object { return o.Object })
+	}
+	sources := lists.FlatMap(withMachines, render.PossibleSources)
+	if len(sources) == 0 {
+		return nil
+	}
+	inHelm3 := map[string]render.PossibleSource{}
+	for _, source := range set.PossibleSourcesOfHelm3() {
+		inHelm3[source.Digest] = source
+	}
+	for _, source := range sources {
+		if other, found := inHelm3[source.Digest]; found && other.Render().IsBuilt {
+			for e := range editsOfPools(set, objectsOf(other), objectsOf(source)) {
+				fields = append(fields, appset.NameGlob(e.String()))
+			}
+		}
+	}
+	return fields
+}
+
 // IfHelmSwitches returns further outcomes for the objects that HelmSwitchGaps is about, so that the rules can name the
 // pools at risk and count their machines.
 func IfHelmSwitches(outcomes []*Outcome) (possible []*Outcome) {
@@ -83,14 +109,24 @@ func IfHelmSwitches(outcomes []*Outcome) (possible []*Outcome) {
 // HelmSwitchGaps returns a gap if the pools of a unit depend on the version of Helm, and the change may
 // switch it. For example, it upgrades one of two installations, or to Flux 2.8, which may have an early Helm 4.
 func HelmSwitchGaps(u *target.Unit) []render.Gap {
-	if !mayBringOtherHelm(u) {
+	if u.HelmSwitch == nil {
 		return nil
 	}
-	fields := lists.SortedUnique(slices.Concat(differencesInHelm3(u), differencesInHelm3(u.OtherSide)))
+	differences, effect := differencesInHelm3, " can bring another version of Helm"
+	switch {
+	case definedBy(u, manifest.ApplicationSet): // Its pools have no verdicts that could show a known switch.
+		differences = possibleDifferencesInHelm3
+		if changesHelm(u) {
+			effect = " switches between Helm 3 and Helm 4"
+		}
+	case changesHelm(u):
+		return nil
+	}
+	fields := lists.SortedUnique(slices.Concat(differences(u), differences(u.OtherSide)))
 	if len(fields) == 0 {
 		return nil
 	}
-	reason := "the change of " + lists.JoinAtMost(u.HelmSwitch.Objects, 2) + " can bring another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
+	reason := "the change of " + lists.JoinAtMost(u.HelmSwitch.Objects, 2) + effect + ", which may change " + lists.JoinAtMost(fields, 2)
 	advice := model.AdviseReview().FollowedBy("; to see the difference, run `helm template` with the old and the new Helm of Argo CD or Flux")
 	return []render.Gap{helmGap(u, manifest.Hash(append(fields, u.HelmSwitch.Digest)...), reason, advice)}
 }

@@ -44,8 +44,11 @@ func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rele
 	options.Decrypted = true // the real chart gets the plain text of encrypted values
 
 	if def := r.Definition(); def != nil && rel.HasUnknownValues { // def is the HelmRelease or Application
-		options.Assumed = pathsWithVariables(options.Values, nil)
+		options.Assumed = pathsOfTexts(options.Values, nil, model.ContainsVariable)
 		assumeOpaqueValues(def, &options)
+	}
+	if rel.IsGuess != nil {
+		options.Assumed = append(options.Assumed, pathsOfTexts(options.Values, nil, rel.IsGuess)...)
 	}
 	return options, nil
 }
@@ -81,20 +84,20 @@ func isSOPSMetadata(v any) bool {
 // HiddenValue returns the placeholder for one unreadable value. fingerprint changes when the value does.
 func HiddenValue(fingerprint string) string { return helm.HiddenValue(manifest.Hash(fingerprint)) }
 
-// pathsWithVariables lists the paths of the values that hold a variable.
-func pathsWithVariables(v any, path []string) (paths [][]string) {
+// pathsOfTexts lists the paths of the texts that match.
+func pathsOfTexts(v any, path []string, matches func(string) bool) (paths [][]string) {
 	path = slices.Clip(path)
 	switch v := v.(type) {
 	case Values:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			paths = append(paths, pathsWithVariables(v[key], append(path, key))...)
+			paths = append(paths, pathsOfTexts(v[key], append(path, key), matches)...)
 		}
 	case []any:
 		for i, item := range v {
-			paths = append(paths, pathsWithVariables(item, append(path, strconv.Itoa(i)))...)
+			paths = append(paths, pathsOfTexts(item, append(path, strconv.Itoa(i)), matches)...)
 		}
 	case string:
-		if model.ContainsVariable(v) {
+		if matches(v) {
 			return [][]string{path}
 		}
 	}

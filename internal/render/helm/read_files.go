@@ -42,7 +42,7 @@ func (l *chartLoader) loadPath(ctx context.Context, name string) (*chart.Chart, 
 	return l.assemble(files, func(string) string { return name })
 }
 
-func (l *chartLoader) ignoreRules(name string) (*ignore.Rules, error) {
+func (l *chartLoader) ignoreRules(name string) (ignoreRules, error) {
 	var data []byte
 	info, err := fs.Stat(l.fsys, name)
 	if err == nil {
@@ -51,12 +51,10 @@ func (l *chartLoader) ignoreRules(name string) (*ignore.Rules, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fileError(name, err)
 	}
-	rules, err := ignore.Parse(bytes.NewReader(data))
-	if err != nil {
+	if _, err := ignore.Parse(bytes.NewReader(data)); err != nil {
 		return nil, fileError(name, err)
 	}
-	rules.AddDefaults()
-	return rules, nil
+	return parseIgnoreRules(string(data)), nil
 }
 
 func (l *chartLoader) readFile(name string, info fs.FileInfo) ([]byte, error) {
@@ -74,7 +72,7 @@ func (l *chartLoader) readFile(name string, info fs.FileInfo) ([]byte, error) {
 	return bytes.TrimPrefix(data, []byte(byteOrderMark)), nil
 }
 
-func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules *ignore.Rules) ([]*archive.BufferedFile, error) {
+func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules ignoreRules) ([]*archive.BufferedFile, error) {
 	dir := path.Join(root, sub)
 	if strings.Count(sub, "/") >= maxFolderDepth {
 		return nil, limitError(dir, "folders nest more than %d deep; look for a symbolic link to a parent folder", maxFolderDepth)
@@ -90,14 +88,14 @@ func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules *i
 	for _, entry := range entries {
 		name, full := path.Join(sub, entry.Name()), path.Join(dir, entry.Name())
 		// Decide before Stat where possible, so that an ignored file is no input of the chart.
-		if entry.Name() == ".git" || rules.Ignore(name, entryType{dir: entry.IsDir()}) {
+		if entry.Name() == ".git" || rules.ignore(name, entry.IsDir()) {
 			continue
 		}
 		info, err := fs.Stat(l.fsys, full)
 		switch {
 		case err != nil:
 			return nil, fileError(full, err)
-		case rules.Ignore(name, info):
+		case rules.ignore(name, info.IsDir()):
 			continue
 		case info.IsDir():
 			nested, err := l.readFolder(ctx, root, name, rules)
@@ -115,14 +113,6 @@ func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules *i
 	}
 	return files, nil
 }
-
-// entryType answers the one question that ignore rules ask of a file.
-type entryType struct {
-	fs.FileInfo
-	dir bool
-}
-
-func (e entryType) IsDir() bool { return e.dir }
 
 // loadArchive reports the files of an archive as if it were unpacked in parent.
 func (l *chartLoader) loadArchive(data []byte, parent string) (*chart.Chart, error) {

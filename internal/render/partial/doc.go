@@ -42,7 +42,6 @@
 //
 // Removing a release is unknown if its hidden values may add a pool.
 //
-//   - check can miss a side effect of a template whose name is hidden. In "{{ include
-//     .Values.secretName . }}", that template could call set .Values.pool "image" "new". Such a write
-//     is followed only if the values hold at most 200 maps.
+//   - If a values file that cannot be read may name another template in "{{ include .Values.helper . }}",
+//     only the templates that visible values name are evaluated.
 package partial

@@ -30,7 +30,12 @@ func (e *Evaluator) includeOtherThanStandIn(name *unknown, dot any) (any, error)
 	if candidates := e.visibleTexts(name); candidates != nil {
 		return e.includeOneOf(name, candidates, dot)
 	}
-	return e.skipTemplate(name, dot, e.anyTemplateModifiesMaps()), nil
+	mayModifyMaps := e.anyTemplateModifiesMaps()
+	// An encrypted name has no probable value, so no real template has been run for this call.
+	if mayModifyMaps && name.causes.Has(Encrypted) && e.isLargeContext(dot) {
+		e.giveUp("a template whose name is encrypted may modify any of more than %d maps", maxAliases)
+	}
+	return e.skipTemplate(name, dot, mayModifyMaps), nil
 }
 
 // evalStandInOrElse evaluates both cases for an unknown template name or text: run for the case that it

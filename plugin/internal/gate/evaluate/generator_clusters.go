@@ -71,7 +71,9 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 	if c.action == kept {
 		return ""
 	}
-	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) })
+	endangered := lists.Filter(sets, func(set poolSet) bool {
+		return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) || set.isEndangeredByWrapper(c)
+	})
 	if len(endangered) == 0 {
 		return ""
 	}
@@ -79,9 +81,18 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 		" may depend on this object, so the change may edit or delete them, and any pools in them"
 }
 
+func (s poolSet) mayLosePools() bool {
+	return !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
+}
+
+// isEndangeredByWrapper judges the change of a Policy or the like. What it adds may overwrite an object that exists.
+func (s poolSet) isEndangeredByWrapper(c *objectChange) bool {
+	return manifest.IsWrapper(c.object().GroupKind()) && s.mayLosePools() && !slices.Equal(s.inputsInWrapper(c.old), s.inputsInWrapper(c.new))
+}
+
 // isEndangeredBy judges the change of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
-	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
+	mayLosePools := s.mayLosePools()
 	switch {
 	case c.action == created: // The cluster may exist already, and a taint makes Placements drop it.
 		return mayLosePools && c.new.GroupKind() == kinds.ManagedCluster && len(c.new.Find("spec", "taints").Items()) > 0

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file says which objects may decide the clusters of an ApplicationSet. With Open Cluster
@@ -27,6 +29,34 @@ func (s poolSet) mayRead(o *model.Object) bool {
 	}
 	// The Secrets of a Cluster generator need no rule here, because rendering shows their effect.
 	return s.hasDecisionGenerator && s.mayReadIn(o.Namespace) && render.IsClusterSecret(o)
+}
+
+// inputsInWrapper describes each embedded object that the set may read. The wrapper may be nil.
+func (s poolSet) inputsInWrapper(wrapper *model.Object) []string {
+	if wrapper == nil {
+		return nil
+	}
+	return lists.SortedUnique(s.inputsIn(wrapper.Find("spec"), ""))
+}
+
+// inputsIn searches a part of a wrapper. mode has the settings with which the enclosing policies apply that part.
+func (s poolSet) inputsIn(v model.Value, mode string) []string {
+	for _, setting := range []string{"disabled", "remediationAction", "complianceType"} {
+		mode += v.Find(setting).Text()
+	}
+	// A raw template is not YAML, so only the kinds in it are known.
+	isInTemplate := func(gk model.GroupKind) bool {
+		return strings.Contains(v.Text(), gk.Group+"/") && strings.Contains(v.Text(), gk.Kind)
+	}
+	isRawInput := strings.Contains(v.Text(), "\n") && s.usesClusters() && slices.ContainsFunc(kinds.ClusterSelectionKinds, isInTemplate)
+	if isRawInput || v.Find("kind").Exists() && s.mayRead(model.NewObject(v.Node(), model.Origin{})) {
+		return []string{mode + manifest.Canonical(v)}
+	}
+	found := lists.FlatMap(v.Items(), func(item model.Value) []string { return s.inputsIn(item, mode) })
+	for _, field := range v.Fields() {
+		found = append(found, s.inputsIn(field, mode)...)
+	}
+	return found
 }
 
 // usualArgoCDNamespaces are those in which Argo CD and OpenShift GitOps are installed by default.

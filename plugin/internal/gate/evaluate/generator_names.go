@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"path"
+	"regexp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -9,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // takenNameChange returns the addition of an Application that may overwrite a generated one, or nil. Suppose that
@@ -43,16 +45,23 @@ func mayGenerateWithPools(set *target.Unit, name string) bool {
 		isStillGenerated := slices.ContainsFunc(set.HeadVersion().Objects, func(o *render.Object) bool { return o.Name == name })
 		return app.Name == name && isStillGenerated && target.MayDeliverPools(app, target.OwnsMachines)
 	}
-	isInGap := func(gap render.Gap) bool { return target.GapMayHavePools(set.Unit, gap) && mayGenerate(gap, name) }
+	isInGap := func(gap render.Gap) bool { return target.GapMayHavePools(set.Unit, gap) && mayGenerate(set, gap, name) }
 	return slices.ContainsFunc(set.Children, isGenerated) || slices.ContainsFunc(set.Gaps, isInGap)
 }
 
 // mayGenerate reports whether an Application in the gap of a set may have a name. A bare {{name}} would match
 // every new Application, so it stands only for the names of the folders that the set may apply.
-func mayGenerate(gap render.Gap, name string) bool {
+func mayGenerate(set *target.Unit, gap render.Gap, name string) bool {
 	namesFolder := slices.ContainsFunc(gap.Items, func(item render.GapItem) bool { return path.Base(item.Folder) == name })
-	return slices.ContainsFunc(render.PossibleSources(gap), func(source render.PossibleSource) bool {
-		template := source.Application.Name
+	templates := lists.Map(render.PossibleSources(gap), func(source render.PossibleSource) string { return source.Application.Name })
+	if len(templates) == 0 { // The sources cannot be listed, as when the generator supplies targetRevision.
+		written := set.Definition.Find("spec", "template", "metadata", "name").Text()
+		templates = []string{templateAction.ReplaceAllString(written, appset.UnknownText)}
+	}
+	return slices.ContainsFunc(templates, func(template string) bool {
 		return render.GlobsOverlap(appset.NameGlob(template), name) && (appset.HasFixedText(template) || namesFolder)
 	})
 }
+
+// templateAction matches an action, or a block with its text, which may be left out.
+var templateAction = regexp.MustCompile(`\{\{-? *(?:if|with|range) .*\}\}|\{\{.*?\}\}`)

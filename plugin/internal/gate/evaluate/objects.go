@@ -110,7 +110,7 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 	}
 
 	// An object that delivers others, such as a HelmRelease, is left to accountForUnits. The exception is
-	// a wrapper, such as a ManifestWork, whose change endangers an embedded pool or its Namespace.
+	// a wrapper, such as a ManifestWork, whose change endangers an embedded pool, a Namespace, or the clusters of a set.
 	if !manifest.IsWrapper(o.GroupKind) {
 		return nil
 	}
@@ -119,7 +119,8 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 		return nil
 	}
 	isBaseRendered := !relations.baseIsPlain && !mgmt.Change.Live // If so, the gap of the old unit reports the loss.
-	if c.losesLastPool() && !isBaseRendered || namespaceHazard(c, relations.poolNamespaces) != "" {
+	hasHazard := namespaceHazard(c, relations.poolNamespaces) != "" || clusterSelectionHazard(c, relations.poolSets) != ""
+	if c.losesLastPool() && !isBaseRendered || hasHazard {
 		return c
 	}
 	return nil

@@ -1,9 +1,7 @@
 package gaps
 
 import (
-	"bytes"
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -109,9 +107,12 @@ func (f *finder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.L
 	hasGuesses := slices.Contains(possible, kinds.Link{Kind: manifest.Namespace.Kind, Name: render.ComputedName})
 	for _, name := range namespacesAmong(possible) {
 		names = append(names, f.poolNamespaces().Matching(name)...)
-		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(name) && (f.onlyParameterSelects(u, name) || f.editsNamespaceTemplate(u)) {
+		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(name) && (f.onlyParameterSelects(u, name) || f.editsNamespaceCondition(u)) {
 			names = append(names, name)
 		}
+	}
+	if (hasGuesses || slices.Contains(namespacesAmong(possible), kinds.AnyName)) && f.editsNamespaceCondition(u) {
+		names = append(names, lists.Filter(renderedNamespaces(u), f.poolNamespaces().MayInclude)...)
 	}
 	if len(names) == 0 || f.compareAppSet(u).IsExact {
 		return nil
@@ -128,24 +129,14 @@ func namespacesAmong(links []kinds.Link) []string {
 
 // onlyParameterSelects reports whether an ApplicationSet of the base does not render a Namespace that it may have.
 func (f *finder) onlyParameterSelects(u *target.Unit, namespace string) bool {
-	isIt := func(o render.SourceObject) bool { return manifest.IsNamespace(o.GroupKind()) && o.Name == namespace }
 	base, _ := f.revisionsOfAppSet(u)
-	return u == base && !slices.ContainsFunc(lists.FlatMap(u.Gaps, render.PossibleObjects), isIt)
+	return u == base && !slices.Contains(renderedNamespaces(u), namespace)
 }
 
-var namespaceKindLine = regexp.MustCompile(`(?m)^kind: *["']?(Namespace|Project)\b`)
-
-// editsNamespaceTemplate reports whether the change edits a template of an ApplicationSet that has a Namespace. The
-// edit may be of a condition that a generator's parameter decides.
-func (f *finder) editsNamespaceTemplate(u *target.Unit) bool {
-	base, _ := f.revisionsOfAppSet(u)
-	return u == base && slices.ContainsFunc(u.InputFiles, func(name string) bool {
-		file, isChanged := f.change.Files[name]
-		if !isChanged {
-			return false
-		}
-		before, after := file.Texts()
-		return namespaceKindLine.Match(before) && bytes.Contains(slices.Concat(before, after), []byte("{{"))
+// renderedNamespaces lists the Namespaces in the possible sources of an ApplicationSet.
+func renderedNamespaces(appSet *target.Unit) []string {
+	return lists.FilterMap(lists.FlatMap(appSet.Gaps, render.PossibleObjects), func(o render.SourceObject) (string, bool) {
+		return o.NameGlob, manifest.IsNamespace(o.GroupKind())
 	})
 }
 

@@ -1,0 +1,1 @@
+{{ define "flatcar" }}two{{ end }}

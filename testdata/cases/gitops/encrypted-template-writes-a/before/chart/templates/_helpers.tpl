@@ -1,0 +1,1 @@
+{{ define "flatcar" }}{{ $_ := set .Values.pool "join" "two" }}{{ end }}

@@ -1,0 +1,2 @@
+excluded: us
+banner: hello

@@ -1,0 +1,2 @@
+excluded: eu
+banner: hello

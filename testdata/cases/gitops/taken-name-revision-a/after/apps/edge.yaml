@@ -1,0 +1,8 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: edge-pools, namespace: argocd}
+spec:
+  project: default
+  source: {repoURL: https://git.example.com/platform/fleet.git, targetRevision: main, path: web}
+  destination: {server: https://kubernetes.default.svc, namespace: web}
+  syncPolicy: {automated: {prune: true}}
