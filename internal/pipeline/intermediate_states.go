@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -69,14 +70,25 @@ func (c *Change) statesWithStoredDefinition(order apply.SyncOrder, head *target.
 	if output == nil || !output.Rendered() || ignoresChartEdits(base, output) || sameObjects(output, head.Unit) {
 		return nil
 	}
-	// The old spec may name a ConfigMap that git no longer has, such as one with a hash in its name.
-	lostInGit := func(ref model.Reference) bool { return !slices.Contains(head.MissingValueSources(), ref) }
 	states, _ := order.IntermediateStates(base) // Only the files and the spec differ, so there is at most one.
-	if len(states) == 0 || slices.ContainsFunc(output.MissingValueSources(), lostInGit) {
+	if len(states) == 0 || c.lacksStoredValues(output, head) {
 		return nil
 	}
 	distinct, _ := candidate{states[0], OtherOrder, output}.distinctStates(head) // No unit below a stored one has gaps in a state.
 	return distinct
+}
+
+// lacksStoredValues reports whether a stored spec was rendered with other ConfigMaps than the controller still has. The
+// change may edit one, or rename it, as kustomize does with a hash in the name.
+func (c *Change) lacksStoredValues(output *render.Unit, head *target.Unit) bool {
+	isLost := func(ref model.Reference) bool { return !slices.Contains(head.MissingValueSources(), ref) }
+	isEdited := func(o *render.Object) bool {
+		stored, wasRead := c.storedObjects().Get(o.GroupKind(), o.Namespace, o.Name)
+		return wasRead && o.GroupKind() == manifest.ConfigMap && slices.Contains(output.LookedUpObjects, o.Reference()) &&
+			!maps.Equal(manifest.DecodedData(stored), manifest.DecodedData(o.Object))
+	}
+	hasEdited := func(provider *render.Unit) bool { return slices.ContainsFunc(provider.Objects, isEdited) }
+	return slices.ContainsFunc(output.MissingValueSources(), isLost) || slices.ContainsFunc(head.Providers, hasEdited)
 }
 
 // withUnitState adds the state of a unit to the first IntermediateState that can take it, so that a commit which
