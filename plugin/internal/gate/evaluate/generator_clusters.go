@@ -87,7 +87,10 @@ func (s poolSet) mayLosePools() bool {
 
 // isEndangeredByWrapper judges the change of a Policy or the like. What it adds may overwrite an object that exists.
 func (s poolSet) isEndangeredByWrapper(c *objectChange) bool {
-	return manifest.IsWrapper(c.object().GroupKind()) && s.mayLosePools() && !slices.Equal(s.inputsInWrapper(c.old), s.inputsInWrapper(c.new))
+	if !manifest.IsWrapper(c.object().GroupKind()) || c.base == clusterBase { // A stored one has defaults, and so may only look edited.
+		return false
+	}
+	return s.mayLosePools() && !slices.Equal(s.inputsInWrapper(c.old), s.inputsInWrapper(c.new))
 }
 
 // isEndangeredBy judges the change of an object that the set may read.
