@@ -14,8 +14,8 @@ import (
 // Package apply decides whose reading of a YAML file is applied. This file does that for the plain files that
 // the rules get without an outcome.
 
-// asAppliedBefore reads a base of plain files as kubectl does. An object that the head builds with kustomize is
-// assumed to have been built in that way before. The receiver may be nil.
+// asAppliedBefore reads a base of plain files as kubectl does, or in both ways beside a plain manifest of the head. An
+// object that the head builds with kustomize is assumed to have been built in that way before. The receiver may be nil.
 func (s *Side) asAppliedBefore(head *Side) *Side {
 	if s == nil || s.Plain == nil {
 		return s
@@ -29,9 +29,14 @@ func (s *Side) asAppliedBefore(head *Side) *Side {
 		}
 		return found
 	})
+	desired := sync.OnceValue(head.Snapshot)
 	out := *s
 	out.Plain = model.MapObjects(s.Plain, func(o *model.Object) *model.Object {
 		if len(model.Disputes(o)) == 0 || o.Rendered() && builtByKustomize()[o.Reference()] {
+			return o
+		}
+		if edited, _ := desired().Get(o.GroupKind(), o.Namespace, o.Name); apply.AreBothWritten(o, edited) {
+			o, _ = manifest.AsEitherReads(o, manifest.AsKustomizeReads(edited))
 			return o
 		}
 		return manifest.AsKubectlReads(o)

@@ -184,8 +184,8 @@ func (g *Graph) managementClusterPath(n *node) string {
 		return n.topUnit.claimedFolders[0]
 	case n.discoveredRoot.candidate.Kind != discover.Manifests: // a chart or kustomization
 		return path.Dir(file)
-	case n.topUnit.definition.Group() == manifest.Application.Group, n.topUnit.destination != "":
-		return file // one folder often holds the root Applications of several clusters
+	case n.topUnit.definition.Group() == manifest.Application.Group, n.topUnit.destination != "", n.topUnit.id.Name == "flux-system":
+		return file // one folder often holds the root Applications, or the flux-system manifests, of several clusters
 	}
 	return path.Dir(file)
 }

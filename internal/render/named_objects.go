@@ -16,12 +16,25 @@ import (
 
 // MayName reports whether the inputs of a unit have every word of the name and namespace of one of the objects.
 // The words are searched separately, because a namePrefix or a template may join "eu" and "shop" to eu-shop.
-// The "shop" in us-shop counts only if the unit may cut that text apart.
+// The "shop" in us-shop counts only if the unit may cut that text apart. A remote or encoded input may have any word.
 func (u *Unit) MayName(objects []model.Reference) bool {
 	n := u.node
+	if len(objects) > 0 && (!n.isLocal() || n.mayDecodeText()) {
+		return true
+	}
 	return slices.ContainsFunc(objects, func(o model.Reference) bool {
 		return n.maySpell(o.Name) && (o.Namespace == n.Graph.Namespace || n.maySpell(o.Namespace))
 	})
+}
+
+// isLocal reports whether all files of a unit are in this revision.
+func (n *node) isLocal() bool {
+	return !n.Remote && len(n.downloads) == 0 && len(n.revisions) <= 1 && len(n.inputFiles) > 0
+}
+
+func (n *node) mayDecodeText() bool {
+	readsSecret := slices.ContainsFunc(n.lookups, func(l lookup) bool { return l.ref.GroupKind == manifest.Secret && len(l.found) > 0 })
+	return readsSecret || n.anyInputText(func(text string) bool { return strings.Contains(text, "b64dec") })
 }
 
 func (n *node) maySpell(name string) bool {
@@ -108,8 +121,7 @@ func separatesWords(r rune) bool { return r != '.' && !unicode.IsLetter(r) && !u
 // onlyJoinsTexts reports whether all of a unit's inputs can be searched, and none takes a text apart.
 func (n *node) onlyJoinsTexts() bool {
 	isKnownKind := slices.Contains([]string{manifest.Kustomization.Kind, manifest.HelmRelease.Kind, string(discover.Kustomize)}, n.id.Kind)
-	isLocal := !n.Remote && len(n.downloads) == 0 && len(n.revisions) <= 1 && len(n.inputFiles) > 0
-	if !shortcut.Allowed() || !isKnownKind || !isLocal || n.looksUpValues() { // A Secret's text is encoded.
+	if !shortcut.Allowed() || !isKnownKind || n.looksUpValues() {
 		return false
 	}
 	for _, name := range n.inputFiles {

@@ -25,6 +25,7 @@ func TestMayNameAgreesWithRendering(t *testing.T) {
 		return file("flux.yaml", pipelinetest.Object(manifest.HelmRelease, "name: unit", spec)) +
 			file("a/Chart.yaml", "{apiVersion: v2, name: a, version: 1.0.0}") + file("a/templates/cluster.yaml", cluster(name))
 	}
+	secret := file("names.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: names}, data: {NAME: ZXUtc2hvcA==}}")
 	const replacement = `replacements:
 - source: {kind: Cluster, fieldPath: metadata.labels.region}
   targets: [{select: {kind: Cluster}, fieldPaths: [metadata.name], options: {delimiter: "-"}}]`
@@ -41,6 +42,8 @@ func TestMayNameAgreesWithRendering(t *testing.T) {
 		"a value":               {release("eu-{{ .Values.name }}", "{name: shop}"), true},
 		"a key of the values":   {release("eu-{{ keys .Values | first }}", "{shop: 1}"), true},
 		"a trimmed value":       {release(`eu-{{ trimPrefix "us-" .Values.name }}`, "{name: us-shop}"), true},
+		"an encoded value":      {release("{{ .Values.name | b64dec }}", "{name: ZXUtc2hvcA==}"), true},
+		"a Secret's variable":   {overlay("${NAME}", "", ", postBuild: {substituteFrom: [{kind: Secret, name: names}]}") + secret, true},
 		"another name as value": {release("{{ .Values.name | quote }}", "{name: us-shop}"), false},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -125,6 +125,11 @@ func (d deletions) addNamespaceOrCRD(o *Outcome, outcomes []*Outcome) {
 	if !hasController(o.RenderedInBase[0].Unit) && !isPrunedManifest(o, outcomes) {
 		return // kubectl does not prune one that merely left a folder
 	}
+	if !hasController(o.RenderedInBase[0].Unit) && mayComeFromSharedFolder(o, outcomes) {
+		possible := *o
+		possible.Action = MayDelete
+		o = &possible
+	}
 
 	if isNamespace {
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)

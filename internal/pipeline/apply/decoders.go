@@ -2,6 +2,7 @@ package apply
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -12,8 +13,8 @@ import (
 //	What applies the manifest                      Reading
 //	kustomize or Flux                              that of kustomize; the renderer has left no dispute
 //	Argo CD, without kustomize                     that of kubectl
-//	unknown, and the base is a cluster or files    that of kubectl, unless Flux has labeled the object
-//	unknown, and the base is rendered too          both: an edit counts if either sees it
+//	unknown, and the base has been applied         that of kubectl, unless Flux has labeled the object
+//	unknown, and the base is a manifest too        both: an edit counts if either sees it
 
 // manifestsAsApplied returns the old and the desired manifests of an object, with the values that their tools read.
 func (options Options) manifestsAsApplied(o *Outcome) (old, desired []*model.Object) {
@@ -57,7 +58,18 @@ func ReadAgainstStored(desired, stored *model.Object) *model.Object {
 	if len(model.Disputes(desired)) == 0 || stored != nil && isLabeledByFlux(stored) {
 		return desired
 	}
+	if AreBothWritten(stored, desired) {
+		_, desired = manifest.AsEitherReads(manifest.AsKustomizeReads(stored), manifest.AsKustomizeReads(desired))
+		return desired
+	}
 	return manifest.AsKubectlReads(desired)
+}
+
+// AreBothWritten reports whether a base, which may be nil, is an earlier version of a disputed manifest, and not what a
+// tool made of it. A base that only has the missing final newline may be the output of kubectl.
+func AreBothWritten(base, desired *model.Object) bool {
+	isDisputed := len(model.Disputes(base))+len(manifest.MergeDisputes(desired)) > 0
+	return isDisputed && base != nil && desired != nil && base.Rendered() && !format.IsStored(base) && !isLabeledByFlux(base)
 }
 
 func isLabeledByFlux(o *model.Object) bool {

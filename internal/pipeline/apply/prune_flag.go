@@ -12,8 +12,13 @@ import (
 // the head shows nothing if the base has it only as a dump, or if the head is a snapshot, which omits those kinds.
 func isPrunedManifest(o *Outcome, outcomes []*Outcome) bool {
 	return o.Action == Delete && o.Old[0].Rendered() && !slices.ContainsFunc(outcomes, func(other *Outcome) bool {
-		return other.Reference == o.Reference && isSharedInHead(other) || other.Target == o.Target && isSnapshotInHead(other)
+		return other.Target == o.Target && isSnapshotInHead(other)
 	})
+}
+
+// mayComeFromSharedFolder reports whether a target may still get an object that has left its folder.
+func mayComeFromSharedFolder(o *Outcome, outcomes []*Outcome) bool {
+	return slices.ContainsFunc(outcomes, func(other *Outcome) bool { return other.Reference == o.Reference && isSharedInHead(other) })
 }
 
 // isSharedInHead reports whether the head defines an object outside the folder of its target, so that any target

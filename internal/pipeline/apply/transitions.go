@@ -29,6 +29,10 @@ const (
 // Each gap tells the user of one such unknown effect. u is the unit in the head, and u.OtherSide the same
 // in the base. A base that was read from a cluster has no gaps of this sort, since it shows the real state.
 func TransitionGaps(u *target.Unit) []render.Gap {
+	if old := u.MayReplace; old != nil {
+		reason := "another file keeps the " + u.Kind + " of this name as " + old.ParentUnit.Name + " had it, so it is unknown whether this different one replaces it, or is for a new management cluster"
+		return []render.Gap{transitionGap(u, "it may replace a namesake", reason, model.AdviseOrReview("if the other file is a saved copy, delete it or name it with --ignore"))}
+	}
 	hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster
 	if !hasRenderedBase || !hasController(u) {
 		return nil
@@ -47,6 +51,10 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 	if startsPruning(u) {
 		reason := "pruning is switched on by this change, so Argo CD also deletes objects that earlier commits removed. Git does not show which of those objects are still in the cluster"
 		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, model.Advise(useLiveBase)))
+	}
+	if fields := render.DisputedEdits(u.OtherSide.Unit, u.Unit); len(fields) > 0 && mayDeliverMachinesOrUnits(u) {
+		reason := "kustomize and kubectl read " + lists.JoinAtMost(fields, 2) + " differently, because of a merge key (<<) or a missing final newline, and the output does not show the edit that one of them sees"
+		gaps = append(gaps, transitionGap(u, manifest.Hash(fields...), reason, model.AdviseReview()))
 	}
 	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"

@@ -23,10 +23,12 @@ func (c *Comparison) collectEntries() {
 	index := &entryIndex{
 		byKey:         make(map[entryKey]*Entry, len(c.Head)),
 		byKindAndName: make(map[model.Reference][]*Entry, len(c.Head)),
+		targetsInHead: map[Key]bool{},
 	}
 	for object := range objectsOf(DeliveredUnits(c.Head)) {
 		e := index.entryFor(object)
 		e.RenderedInHead = append(e.RenderedInHead, object)
+		index.targetsInHead[e.Target] = true
 	}
 
 	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
@@ -66,6 +68,8 @@ type entryIndex struct {
 	byKey map[entryKey]*Entry
 	// byKindAndName ignores targets and namespaces.
 	byKindAndName map[model.Reference][]*Entry
+	// targetsInHead has the targets that get any object after the change.
+	targetsInHead map[Key]bool
 }
 
 func (index *entryIndex) entryFor(object DeliveredObject) *Entry {
@@ -88,8 +92,11 @@ func (index *entryIndex) addMovedOrRemoved(base DeliveredObject) {
 		isNew := len(e.RenderedInBase) == 0
 		return isNew && isSuccessor(e.RenderedInHead[0], base)
 	})
+	// Many clusters have a Namespace of one name, so another folder's new one does not show that this cluster keeps it.
+	from := base.Unit.Target
+	mayBePruned := manifest.IsNamespace(base.GroupKind()) && !hasController(base) && from.Folder != "" && index.targetsInHead[from]
 	switch {
-	case len(successors) == 1:
+	case len(successors) == 1 && (!mayBePruned || hasController(successors[0].RenderedInHead[0])):
 		successors[0].RenderedInBase = []DeliveredObject{inNamespace(base, successors[0].Namespace)}
 	case base.Unit.Undelivered:
 		// Nothing applied the object, so it cannot be removed.

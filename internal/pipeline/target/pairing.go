@@ -12,6 +12,7 @@ func (c *Comparison) pairUnits() {
 		c.pairBy(keyOf)
 	}
 	c.findSuccessors()
+	c.findReplacements()
 }
 
 // pairingKey is what two units must have in common to be paired. A rule leaves the other fields empty.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -50,6 +51,35 @@ func (c *Comparison) findSuccessors() {
 			}
 			return namesakes
 		})
+	}
+}
+
+// findReplacements marks the definitions that may only look new, because a saved copy has taken their place:
+//
+//	hub/flux.yaml       FluxInstance flux   synced clusters/blue, and syncs clusters/green after the change
+//	archive/flux.yaml   FluxInstance flux   syncs clusters/blue, so that cluster seems to be unchanged
+//
+// An Application is told from its copy by its file, unless the change moves that file.
+func (c *Comparison) findReplacements() {
+	isAppliedByHand := func(u *Unit) bool { return u.Root() == u && u.ParentUnit != nil && !u.Undelivered }
+	namesakes := map[render.ID][]*Unit{}
+	for _, head := range lists.Filter(c.Head, isAppliedByHand) {
+		namesakes[head.ID] = append(namesakes[head.ID], head)
+	}
+	for _, base := range lists.Filter(c.Base, isAppliedByHand) {
+		isInSameFile := func(head *Unit) bool {
+			return head != nil && head.ParentUnit != nil && head.ParentUnit.ID == base.ParentUnit.ID
+		}
+		isCopy := func(head *Unit) bool { return manifest.Equal(head.Definition.Object, base.Definition.Object) }
+		if isInSameFile(base.OtherSide) || !slices.ContainsFunc(namesakes[base.ID], isCopy) {
+			continue
+		}
+		for _, head := range namesakes[base.ID] {
+			mayBeEdit := isInSameFile(head) || head.Definition.Group() == manifest.Application.Group
+			if head.OtherSide == nil && mayBeEdit && head.Destination == base.Destination && !isCopy(head) {
+				head.MayReplace = base
+			}
+		}
 	}
 }
 

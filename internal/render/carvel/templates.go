@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -23,7 +24,8 @@ var (
 	computedKind = regexp.MustCompile(`^kind:.*(#@|\(@)`)
 )
 
-// writesMachines reports whether a source holds or selects a machine-related object.
+// writesMachines reports whether a source holds or selects a machine-related object, or holds a HelmRelease or the
+// like whose values suggest machines.
 func (p *Project) writesMachines(s *source) bool {
 	// s.code is the Starlark after each "#@", and s.text is the whole file.
 	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 {
@@ -37,7 +39,7 @@ func (p *Project) writesMachines(s *source) bool {
 	for _, gk := range s.documentKinds() {
 		if gk.Group == unknownGroup {
 			kindsWithoutGroup = append(kindsWithoutGroup, gk.Kind)
-		} else if isMachineKind(gk) || p.configuresNodePools(s, gk) {
+		} else if isMachineKind(gk) || p.configuresNodePools(s, gk) || manifest.DefinesUnit(gk) && render.HasMachineValues(s.text) {
 			return true
 		}
 	}

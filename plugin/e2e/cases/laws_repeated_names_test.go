@@ -32,8 +32,7 @@ func withNewCopy(_ contextTrial, pr pullRequest) (pullRequest, error) {
 
 // withUnitCopy keeps the base's Flux and Argo CD objects in a folder that nothing applies.
 func withUnitCopy(trial contextTrial, pr pullRequest) (pullRequest, error) {
-	isCopied := func(m manifestText) bool { return isDelivering(m) && isNoFluxInstance(m) }
-	copied, err := pr.copyManifests(pr.base, pr.plainFiles(), isCopied, trial.choose(unusedFolders...))
+	copied, err := pr.copyManifests(pr.base, pr.plainFiles(), isDelivering, trial.choose(unusedFolders...))
 	return pr.withUnchanged(copied), err
 }
 
@@ -46,13 +45,10 @@ func withArchive(trial contextTrial, pr pullRequest) (pullRequest, error) {
 	applied := lists.Filter(pr.editedPlainFiles(), func(name string) bool {
 		return !slices.Contains(trial.original.manualFolders, path.Dir(name))
 	})
-	saved, err := pr.copyManifests(pr.base, applied, isNoFluxInstance, "archive")
+	saved, err := pr.copyManifests(pr.base, applied, func(manifestText) bool { return true }, "archive")
 	pr.head = pr.head.with(saved)
 	return pr, err
 }
-
-// isNoFluxInstance leaves out the kind whose saved copy can hide a change, as docs/limits.md says.
-func isNoFluxInstance(m manifestText) bool { return !strings.HasSuffix(m.kind, " FluxInstance") }
 
 func isDelivering(m manifestText) bool { return deliveryObject.MatchString(m.text) }
 

@@ -296,6 +296,8 @@ func TestRepairInACloneThatLacksADeletedFile(t *testing.T) {
 	for name, test := range map[string]struct{ built, broken, repair edits }{
 		"its entry is dropped":        {fluxFleet, deleted, onlyAccount},
 		"no controller is known":      {plainFleet, deleted, onlyAccount},
+		"its folder returns":          {fluxFleet, edits{"pools": ""}, onlyAccount},
+		"its entry is gone already":   {fluxFleet, deleted.and(onlyAccount).and(edits{"pools/viewer.yaml": invalidYAML}), onlyAccount},
 		"it returns without the pool": {fluxFleet, deleted, edits{"pools/pool.yaml": strings.ReplaceAll(account, "viewer", "other")}},
 		"its unit is removed":         {fluxFleet, deleted, edits{"pools": "", "hub/pools.yaml": "", "hub/kustomization.yaml": listing("flux-system")}},
 	} {
@@ -309,12 +311,37 @@ func TestRepairInACloneThatLacksADeletedFile(t *testing.T) {
 		}
 	}
 
-	t.Run("an add-on whose files are all at hand passes", func(t *testing.T) {
+	t.Run("an add-on without a controller passes if its files are all at hand", func(t *testing.T) {
 		enterHistory(t, onlyAccount.and(otherPool), edits{"pools/viewer.yaml": invalidYAML})
 		enterClone(t, "--depth=1")
 		onlyAccount.write(t)
 		gateBothWays(t, 0, nothingRolls)
 	})
+}
+
+func TestRepairOfAUnitThatHasFailedBeyondTheLimit(t *testing.T) {
+	onlyAccount := edits{"pools/kustomization.yaml": listing("viewer.yaml"), "pools/viewer.yaml": account}
+	ids := enterHistory(t, fluxFleet, edits{"pools/pool.yaml": ""})
+	for range pipeline.SearchLimit {
+		runGit(t, "commit", "-q", "--allow-empty", "-m", "other")
+	}
+	onlyAccount.write(t)
+	assert.Contains(t, gateBothWays(t, 1, notEvaluated), "name that commit with --base-ref")
+
+	assert.Contains(t, program.Run(t, "check", "-f", ".", "--base-ref", ids[0], "--no-rollout").Stdout, poolGoes)
+	approveWorkTree(t)
+	gateSince(t, "HEAD", program.ExitOK)
+}
+
+func TestRepairOfAnAddOnPassesWithFullHistory(t *testing.T) {
+	addOn := edits{"pools/pool.yaml": account, "other/pool.yaml": poolAt("v1.32.0")}
+	enterHistory(t, fluxFleet.and(addOn), edits{"pools/pool.yaml": invalidYAML})
+	enterClone(t, "--depth=1")
+	addOn.write(t)
+	assert.Contains(t, gateBothWays(t, 1, notEvaluated), "clone with full history")
+
+	runGit(t, "fetch", "-q", "--unshallow")
+	gateBothWays(t, 0, nothingRolls)
 }
 
 func enterClone(t *testing.T, flag string) {

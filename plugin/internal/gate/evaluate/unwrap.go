@@ -63,7 +63,7 @@ func (u *unwrapped) add(v model.Value, origin model.Origin) (isPlain bool) {
 	u.restDigest = manifest.Hash(u.restDigest, v.Path())
 	switch {
 	case isManifest(v):
-		return u.addManifest(v, origin)
+		return u.addManifest(v, origin, nil) // The disputes of a nested object are those of its wrapper.
 	case v.IsScalar():
 		return u.addScalar(v.Tag(), v.Text(), origin)
 	default:
@@ -113,12 +113,12 @@ func isManifest(v model.Value) bool {
 	return hasType && v.Find("metadata", "name").Text() != ""
 }
 
-func (u *unwrapped) addManifest(v model.Value, origin model.Origin) (isPlain bool) {
+func (u *unwrapped) addManifest(v model.Value, origin model.Origin, disputes []model.Dispute) (isPlain bool) {
 	if len(model.RepeatedKeys(v, origin)) > 0 {
 		return false // the tool that applies it may take either value
 	}
 	o := model.NewObject(v.Node(), origin) // its paths must not start at the wrapper
-	u.manifests = append(u.manifests, o)
+	u.manifests = append(u.manifests, model.WithDisputes(o, disputes))
 	u.restDigest = manifest.Hash(u.restDigest, o.Group(), o.Kind, o.Namespace, o.Name)
 	return true
 }
@@ -143,7 +143,7 @@ func (u *unwrapped) addYAMLStream(text string, origin model.Origin) (isPlain boo
 		if !v.Exists() {
 			continue
 		}
-		if !isManifest(v) || !u.addManifest(v, origin) {
+		if !isManifest(v) || !u.addManifest(v, origin, model.FindDisputes(v)) {
 			return false
 		}
 	}

@@ -50,9 +50,6 @@ func (f *finder) provablyHasNoMachines(u *target.Unit) bool {
 	if buildWasNotTried || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
 	}
-	if f.missingFileMayHaveBeenApplied(u) {
-		return false
-	}
 	if target.DropsChild(u) {
 		return false // it defines a release with pools, which the other revision lacks
 	}
@@ -83,19 +80,21 @@ func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
 }
 
-// missingFileMayHaveBeenApplied reports whether the cluster may still have the objects of a file that u lacks:
+// mayHaveAppliedLostFile reports whether the cluster may still have the objects of a file that the base lacks:
 //
-//	earlier     A commit deletes a file, but leaves it in kustomization.yaml. The build fails from then
-//	            on, so the file's objects stay in the cluster.
-//	the change  repairs the build, and so may prune or replace those objects.
+//	earlier     A commit deletes a pool's file or folder, and breaks the build. The pool stays in the cluster.
+//	the change  repairs the build, and so may prune or replace that pool.
 //
-// The last commit that built would show what they are, but a shallow clone may end before it.
-func (f *finder) missingFileMayHaveBeenApplied(u *target.Unit) bool {
-	return f.cloneLacksLastBuild(u) && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
+// The last commit that built would show it, but the search has ended before that commit. Without a
+// controller, only a reference to a missing file suggests that anything is left to prune.
+func (f *finder) mayHaveAppliedLostFile(u *target.Unit) bool {
+	endsEarly := f.searchEnded(u, pipeline.CloneEnds) || f.searchEnded(u, pipeline.LimitReached)
+	return endsEarly && (u.IsControllerManaged() || slices.ContainsFunc(u.Gaps, u.LacksFile))
 }
 
-func (f *finder) cloneLacksLastBuild(u *target.Unit) bool {
-	return slices.ContainsFunc(f.change.Repairs, func(r pipeline.Repair) bool { return r.Search == pipeline.CloneEnds && r.Unit.SameAs(u.Unit) })
+// searchEnded reports whether the search for the last build of a repaired unit had that result.
+func (f *finder) searchEnded(u *target.Unit, result pipeline.Search) bool {
+	return slices.ContainsFunc(f.change.Repairs, func(r pipeline.Repair) bool { return r.Search == result && r.Unit.SameAs(u.Unit) })
 }
 
 // isOldDanglingReference reports whether a gap is a reference to a file that was already missing before the

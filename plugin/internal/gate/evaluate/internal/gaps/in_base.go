@@ -36,7 +36,7 @@ func (f *finder) addBaseGaps(u *target.Unit) {
 		case isClosedByChange(u, gap):
 			gap.Advice = render.Advice{Remedy: model.Advise(render.MergeItFirst)}
 		}
-		if gap.StopsBuild() && f.cloneLacksLastBuild(u) {
+		if gap.StopsBuild() && f.searchEnded(u, pipeline.CloneEnds) {
 			gap.Advice = render.Advice{Remedy: model.Advise(render.CloneHistory)}
 		}
 		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, ApprovalDigest: BaseApprovalDigest(u)}

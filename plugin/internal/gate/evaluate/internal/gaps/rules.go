@@ -132,7 +132,7 @@ func (f *finder) contentOf(g Gap) gapContent {
 		return noMachineOutput
 	case f.isUnusedIfReached(g):
 		return noMachineOutput
-	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
+	case !f.mayHaveAppliedLostFile(u) && (f.isBrokenWithoutMachines(g) || f.losesAddOnFolder(g)):
 		return noMachineFiles
 	case len(g.Items) > 0 && f.changesOnlyUnusedObjects(g):
 		return unusedEdits

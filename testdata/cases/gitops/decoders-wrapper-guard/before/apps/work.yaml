@@ -1,0 +1,19 @@
+apiVersion: work.open-cluster-management.io/v1
+kind: ManifestWork
+metadata: {name: mill, namespace: local-cluster}
+spec:
+  workload:
+    manifests:
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata: {name: web, namespace: shop}
+      spec:
+        clusterName: shop
+        replicas: 4
+        template:
+          spec:
+            clusterName: shop
+            bootstrap: {dataSecretName: web}
+            infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: web}
+            version: v1.33.0
+            <<: {version: v1.33.1}

@@ -1,0 +1,22 @@
+apiVersion: work.open-cluster-management.io/v1
+kind: ManifestWork
+metadata: {name: mill, namespace: local-cluster}
+spec:
+  workload:
+    manifests:
+    - apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: mill, namespace: argocd}
+      spec:
+        project: default
+        destination: {server: "https://kubernetes.default.svc", namespace: shop}
+        syncPolicy: {automated: {prune: true}}
+        source:
+          repoURL: https://git.example.com/fleet
+          targetRevision: main
+          path: chart
+          helm:
+            valuesObject:
+              replicas: 3
+              version: v1.33.0
+              <<: {version: v1.33.1}

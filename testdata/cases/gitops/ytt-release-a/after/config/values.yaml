@@ -1,0 +1,4 @@
+#@data/values
+---
+version: v1.33.2
+owner: shop
