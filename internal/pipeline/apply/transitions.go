@@ -29,8 +29,8 @@ const (
 // Each gap tells the user of one such unknown effect. u is the unit in the head, and u.OtherSide the same
 // in the base. A base that was read from a cluster has no gaps of this sort, since it shows the real state.
 func TransitionGaps(u *target.Unit) []render.Gap {
-	if old := u.MayReplace; old != nil {
-		reason := "another file keeps the " + u.Kind + " of this name as " + old.ParentUnit.Name + " had it, so it is unknown whether this different one replaces it, or is for a new management cluster"
+	if u.MayReplaceCopy {
+		reason := "it is edited, and another file has its old version, so it is unknown whether it is for the same management cluster or a new one"
 		return []render.Gap{transitionGap(u, "it may replace a namesake", reason, model.AdviseOrReview("if the other file is a saved copy, delete it or name it with --ignore"))}
 	}
 	hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster

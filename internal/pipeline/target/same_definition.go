@@ -58,8 +58,6 @@ func (c *Comparison) findSuccessors() {
 //
 //	hub/flux.yaml       FluxInstance flux   synced clusters/blue, and syncs clusters/green after the change
 //	archive/flux.yaml   FluxInstance flux   syncs clusters/blue, so that cluster seems to be unchanged
-//
-// An Application is told from its copy by its file, unless the change moves that file.
 func (c *Comparison) findReplacements() {
 	isAppliedByHand := func(u *Unit) bool { return u.Root() == u && u.ParentUnit != nil && !u.Undelivered }
 	namesakes := map[render.ID][]*Unit{}
@@ -75,9 +73,8 @@ func (c *Comparison) findReplacements() {
 			continue
 		}
 		for _, head := range namesakes[base.ID] {
-			mayBeEdit := isInSameFile(head) || head.Definition.Group() == manifest.Application.Group
-			if head.OtherSide == nil && mayBeEdit && head.Destination == base.Destination && !isCopy(head) {
-				head.MayReplace = base
+			if head.OtherSide == nil && isInSameFile(head) && head.Destination == base.Destination && !isCopy(head) {
+				head.MayReplaceCopy = true
 			}
 		}
 	}

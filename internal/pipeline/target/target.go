@@ -87,8 +87,8 @@ type Unit struct {
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
-	// MayReplace is set for a unit that looks new, but may be an edit of this unit of the base; see findReplacements.
-	MayReplace *Unit
+	// MayReplaceCopy is true for an edited unit that looks new, because another file has its old version.
+	MayReplaceCopy bool
 	// HelmSwitch is set if the change may move the unit to another version of Helm.
 	HelmSwitch *render.HelmSwitch
 	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.

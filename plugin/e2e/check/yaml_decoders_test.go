@@ -151,6 +151,17 @@ func TestAPlainFileIsComparedWithADumpAsItsToolReadsIt(t *testing.T) {
 	}
 }
 
+func TestANewFinalNewlineBetweenTwoPlainFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	edits{"old.yaml": unendedControlPlane, "new.yaml": unendedControlPlane + "\n"}.write(t)
+	for name, want := range map[string]int{"old.yaml": program.ExitOK, "new.yaml": program.ExitFindings} {
+		for _, more := range []string{"", " --changed-only", " --prune"} {
+			got := program.RunPiped(t, "", "check -f "+name+" --base old.yaml --no-rollout"+more)
+			assert.Equal(t, want, got.Code, got)
+		}
+	}
+}
+
 func TestAMergeKeyInAnApplication(t *testing.T) {
 	application := func(merged string) edits {
 		return edits{"app.yaml": textedit.First(appliesMill["app.yaml"], "path: mill", "path: mill, helm: {valuesObject: {version: v1.33.0, <<: {version: "+merged+"}}}")}

@@ -15,10 +15,13 @@ import (
 // addBaseGaps records what could not be rendered in the old revision of u, and is gone or different in the
 // new one. If a HelmRelease with a remote chart is removed, for example, its unknown objects may be pruned.
 func (f *finder) addBaseGaps(u *target.Unit) {
-	for _, gap := range u.Gaps {
-		if f.remainsInHead(u, gap) {
-			continue
-		}
+	gaps := lists.Filter(u.Gaps, func(gap render.Gap) bool { return !f.remainsInHead(u, gap) })
+	if len(u.Gaps) == 0 && u.FailsToBuild() && f.mayHaveAppliedLostFile(u) { // A folder that the change adds has no gap.
+		gap := render.NewGap("it does not build, and what it last applied is unknown", "")
+		gap.Position = u.Position()
+		gaps = append(gaps, gap)
+	}
+	for _, gap := range gaps {
 		if gap.LeavesOutputUsable() && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
