@@ -1,6 +1,8 @@
 package target
 
 import (
+	"cmp"
+	"path"
 	"slices"
 	"sync"
 
@@ -64,6 +66,9 @@ func (c *Comparison) findReplacements() {
 	for _, head := range lists.Filter(c.Head, isAppliedByHand) {
 		namesakes[head.ID] = append(namesakes[head.ID], head)
 	}
+	for _, head := range c.Head {
+		head.MayReplaceCopy = leavesPathOfCopy(head)
+	}
 	for _, base := range lists.Filter(c.Base, isAppliedByHand) {
 		isInSameFile := func(head *Unit) bool {
 			return head != nil && head.ParentUnit != nil && head.ParentUnit.ID == base.ParentUnit.ID
@@ -78,6 +83,17 @@ func (c *Comparison) findReplacements() {
 			}
 		}
 	}
+}
+
+// leavesPathOfCopy reports whether a FluxInstance that applies itself gets another path. A copy that keeps the old
+// path seems to apply it, along with all that the old path has.
+func leavesPathOfCopy(head *Unit) bool {
+	root := head.Root()
+	if head.Kind != manifest.FluxInstance.Kind || root == nil || root == head || root.ID != head.ID || root.OtherSide == nil {
+		return false
+	}
+	pathOf := func(u *Unit) string { return path.Join("/", u.Definition.Find("spec", "sync", "path").Text()) }
+	return pathOf(head) != pathOf(cmp.Or(head.OtherSide, root)) && pathOf(head) != pathOf(root)
 }
 
 // folderNames has the names of some objects of one revision, by the folder of their target.

@@ -87,7 +87,7 @@ type Unit struct {
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
-	// MayReplaceCopy is true for an edited unit that looks new, because another file has its old version.
+	// MayReplaceCopy is true for an edited unit whose old version another file keeps; see findReplacements.
 	MayReplaceCopy bool
 	// HelmSwitch is set if the change may move the unit to another version of Helm.
 	HelmSwitch *render.HelmSwitch

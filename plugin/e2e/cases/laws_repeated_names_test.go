@@ -45,10 +45,13 @@ func withArchive(trial contextTrial, pr pullRequest) (pullRequest, error) {
 	applied := lists.Filter(pr.editedPlainFiles(), func(name string) bool {
 		return !slices.Contains(trial.original.manualFolders, path.Dir(name))
 	})
-	saved, err := pr.copyManifests(pr.base, applied, func(manifestText) bool { return true }, "archive")
+	saved, err := pr.copyManifests(pr.base, applied, isNoFluxInstance, "archive")
 	pr.head = pr.head.with(saved)
 	return pr, err
 }
+
+// isNoFluxInstance leaves out the kind whose new copy can hide a switch of Helm, as docs/limits.md says.
+func isNoFluxInstance(m manifestText) bool { return !strings.HasSuffix(m.kind, " FluxInstance") }
 
 func isDelivering(m manifestText) bool { return deliveryObject.MatchString(m.text) }
 
