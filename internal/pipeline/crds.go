@@ -32,14 +32,16 @@ func (c *Change) EditedDefinition(o *apply.Outcome) (before, after *model.Object
 }
 
 // crdWithSpec parses a CRD again, because the parser drops the large spec of most. It returns nil if the CRD
-// is in no changed file.
+// comes from no chart, and is in no changed file.
 func (c *Change) crdWithSpec(rendered target.DeliveredObject, textOf func(ChangedFile) []byte) *model.Object {
+	texts := [][]byte{rendered.Unit.CRDText(rendered.Name)}
 	for _, name := range rendered.Files() {
-		file, changed := c.Files[c.WithoutRevision(name)]
-		if !changed {
-			continue
+		if file, changed := c.Files[c.WithoutRevision(name)]; changed {
+			texts = append(texts, textOf(file))
 		}
-		if spec := specOfCRD(textOf(file), rendered.Name); spec != nil {
+	}
+	for _, text := range texts {
+		if spec := specOfCRD(text, rendered.Name); spec != nil {
 			return manifest.EditedCopy(rendered.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
 		}
 	}

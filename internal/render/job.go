@@ -89,7 +89,7 @@ func (j *Job) cachedOutput(key string) *Output {
 	return j.Graph.builds.Get(key, func() *Output {
 		out := runSteps(j.steps)
 		out.mayDifferInHelm3 = j.state.mayDifferInHelm3
-		out.skippedKinds = j.state.skippedKinds
+		out.skippedKinds, out.crdTexts = j.state.skippedKinds, j.state.crdTexts
 		out.finish(j.Graph.Namespace, j.state.ChangeDigest())
 		return out
 	})
@@ -104,6 +104,7 @@ type StepState struct {
 	lookupDigest     string
 	mayDifferInHelm3 bool
 	skippedKinds     []model.GroupKind
+	crdTexts         map[string][]byte
 }
 
 // ChangeDigest returns Digests.Change of the unit. It is not known during planning.
@@ -119,6 +120,17 @@ func (s *StepState) RecordLookupResults(digest string) { s.lookupDigest = digest
 
 // NoteHelmDifference records that Helm 3 may give other objects than Helm 4.
 func (s *StepState) NoteHelmDifference() { s.mayDifferInHelm3 = true }
+
+// NoteCRDText records the output of the template that gives a CRD, because the parser drops the schema. A chart may be
+// rendered again for a comparison, so the first text stays.
+func (s *StepState) NoteCRDText(name string, text []byte) {
+	if s.crdTexts == nil {
+		s.crdTexts = map[string][]byte{}
+	}
+	if s.crdTexts[name] == nil {
+		s.crdTexts[name] = text
+	}
+}
 
 // NoteSkipped records the rendered objects that the parser left out, because no rule reads their kinds.
 func (s *StepState) NoteSkipped(objects []manifest.Skipped) {

@@ -34,6 +34,8 @@ type Output struct {
 	mayDifferInHelm3 bool
 	// skippedKinds backs Unit.SkippedKinds.
 	skippedKinds []model.GroupKind
+	// crdTexts backs Unit.CRDText.
+	crdTexts map[string][]byte
 }
 
 // dependsOnOtherRevision reports whether the output is valid for only one pair of base and head. Rendering

@@ -181,6 +181,14 @@ func (u *Unit) SkippedKinds() []model.GroupKind {
 	return nil
 }
 
+// CRDText returns the output of the chart's template that gives a CRD, or nil if the CRD comes from no chart.
+func (u *Unit) CRDText(name string) []byte {
+	if n := u.node.outputNode(); n != nil && n.isRendered() {
+		return n.output.crdTexts[name]
+	}
+	return nil
+}
+
 // InFullRun reports whether a comparison without --changed-only renders the unit, whatever changes.
 func (u *Unit) InFullRun() bool {
 	return u.Selected || u.Content.Has(manifest.Clusters|manifest.Machines)

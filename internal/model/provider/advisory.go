@@ -70,6 +70,8 @@ type Subject struct {
 	// Outdated is true if the Cluster API release that is compiled into this program would replace
 	// Machines that the running release keeps.
 	Outdated bool
+	// MetadataPatch is true if the ClusterClass patches spec.template.metadata of a template of the pool's Machines.
+	MetadataPatch bool
 	// LeftoverBaseline is true if a NodePool has an annotation with the hash of its configuration, which
 	// the new operator may compute differently, and so take for an edit.
 	LeftoverBaseline bool
@@ -91,7 +93,10 @@ func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 }
 
 func (s Subject) celVariables() Object {
-	vars := Object{"outdated": s.Outdated, "leftoverBaseline": s.LeftoverBaseline, "settings": s.Settings, "unreviewed": s.Unreviewed}
+	vars := Object{
+		"outdated": s.Outdated, "metadataPatch": s.MetadataPatch, "leftoverBaseline": s.LeftoverBaseline,
+		"settings": s.Settings, "unreviewed": s.Unreviewed,
+	}
 	if s.IPv6 != nil {
 		vars["ipv6"] = *s.IPv6
 	}

@@ -132,6 +132,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("haproxy", cel.StringType),
 		cel.Variable("proxyRoute", cel.StringType),
 		cel.Variable("outdated", cel.BoolType),
+		cel.Variable("metadataPatch", cel.BoolType),
 		cel.Variable("settings", cel.ListType(cel.StringType)),
 		cel.Variable("leftoverBaseline", cel.BoolType),
 		cel.Variable("unreviewed", cel.BoolType),

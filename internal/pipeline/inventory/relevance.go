@@ -1,6 +1,7 @@
 package inventory
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -22,7 +23,7 @@ const (
 	// Irrelevant is for an object such as a Service.
 	Irrelevant Relevance = iota
 	// Undecided is for an object whose content would tell, such as a ConfigMap that may hold a pool. If
-	// that content is unavailable, the report names the object. Blocking would stop the removal of every add-on.
+	// that content is unavailable, the report names the object. Only an installer then needs an approval.
 	Undecided
 	// Relevant is for an object whose deletion the gate must judge, even if only its name is known.
 	Relevant
@@ -42,11 +43,16 @@ type Classifier struct {
 	desired  []*model.Object
 	// required is what pools and Clusters refer to.
 	required *kinds.Required
+	// hasApplicationSet is true if a desired ApplicationSet may depend on a Placement or the like.
+	hasApplicationSet bool
 }
 
 // NewClassifier takes the objects after the change, and any further pools and Clusters that exist.
 func NewClassifier(settings Settings, desired, existing []*model.Object) *Classifier {
-	return &Classifier{settings: settings, desired: desired, required: kinds.NewRequired(slices.Concat(existing, desired))}
+	return &Classifier{
+		settings: settings, desired: desired, required: kinds.NewRequired(slices.Concat(existing, desired)),
+		hasApplicationSet: slices.ContainsFunc(desired, func(o *model.Object) bool { return o.GroupKind() == manifest.ApplicationSet }),
+	}
 }
 
 // OfName classifies an entry of an inventory.
@@ -54,7 +60,7 @@ func (c *Classifier) OfName(ref model.Reference) Relevance {
 	switch gk := ref.GroupKind; {
 	case gk == manifest.Secret && IsNodeContent(c.desired, ref):
 		return Undecided // Losing an SSH key deletes no machine, and an annotation may protect the Secret.
-	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref):
+	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref), c.hasApplicationSet && kinds.SelectsClusters(gk):
 		return Relevant
 	case gk == manifest.ConfigMap, gk == manifest.ClusterClass, kinds.MakesSecret(gk):
 		return Undecided
@@ -110,6 +116,22 @@ func EmbedsRelease(o *model.Object) bool {
 	}
 	embedded, _ := manifest.Unwrap(o)
 	return slices.ContainsFunc(embedded, func(v model.Value) bool { return manifest.DefinesUnit(model.RefKind(v)) })
+}
+
+// EditsMachineRelease reports whether a manifest edits the releases in a stored wrapper, or their sources or values,
+// and those suggest machines. Secrets and encrypted wrappers are left out, because they would always look edited.
+func EditsMachineRelease(stored, written *model.Object) bool {
+	if !EmbedsRelease(stored) || written.Find("sops").Exists() {
+		return false
+	}
+	comparedContent := func(wrapper *model.Object) []string {
+		embedded, _ := manifest.Unwrap(wrapper)
+		return lists.SortedUnique(lists.FilterMap(embedded, func(v model.Value) (string, bool) {
+			return fmt.Sprint(manifest.ScalarsByPath(v)), model.RefKind(v) != manifest.Secret
+		}))
+	}
+	suggestsMachines := render.HasMachineValues(manifest.Canonical(stored.Find("spec")) + manifest.Canonical(written.Find("spec")))
+	return suggestsMachines && !slices.Equal(comparedContent(stored), comparedContent(written))
 }
 
 func (c *Classifier) deletesMachines(ref model.Reference) bool {

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"errors"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -96,7 +97,9 @@ func (rel *Release) loadChart() (*helm.Chart, error) {
 func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*model.Object, error) {
 	var objects []*model.Object
 	for _, m := range rendered.Manifests {
-		f := parseOutput(r.Graph, m.Template, text(m))
+		output := text(m)
+		f := parseOutput(r.Graph, m.Template, output)
+		shared := sync.OnceValue(func() []byte { return sharedText(r.Graph, output) })
 		if f.Err != nil {
 			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 			if rel.HasUnknownValues && hasPlainSyntaxError(f) { // the real values may give valid YAML
@@ -108,6 +111,9 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 		for _, o := range f.Objects {
 			if !rel.isApplied(o) {
 				continue
+			}
+			if o.GroupKind() == manifest.CRD {
+				r.StepState.NoteCRDText(o.Name, shared())
 			}
 			if len(o.Duplicates) > 0 {
 				o = model.WithDisputes(model.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin), model.Disputes(o))

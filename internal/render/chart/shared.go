@@ -69,3 +69,10 @@ func parseOutput(g *render.Graph, template string, text []byte) *manifest.File {
 	}
 	return render.OncePerRenderer(g, outputKey{template, sha256.Sum256(text)}, parse)
 }
+
+type sharedTextKey [sha256.Size]byte
+
+// sharedText returns one copy for all equal texts.
+func sharedText(g *render.Graph, text []byte) []byte {
+	return render.OncePerRenderer(g, sharedTextKey(sha256.Sum256(text)), func() []byte { return text })
+}

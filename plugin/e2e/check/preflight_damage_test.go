@@ -70,6 +70,7 @@ const hookApplication = `{"metadata": {"name": "pools", "namespace": "argocd"},
 
 // hookScene is a cluster with one pool, and a Flux source and an Argo CD that deliver the same manifests.
 type hookScene struct {
+	cluster    *fakekube.Server
 	kubeconfig string
 	args       map[string][]string
 	// requested has the path of each request so far, and faults the handlers that answer in place of a server.
@@ -99,7 +100,7 @@ func newHookScene(t *testing.T, manifests ...string) *hookScene {
 	routes.Handle("/api/v1/applications/pools", replying(http.StatusOK, hookApplication))
 	routes.Handle("/api/v1/applications/pools/manifests", replying(http.StatusOK, fmt.Sprintf(`{"manifests": [%s]}`, strings.Join(quoted, ","))))
 
-	s := &hookScene{kubeconfig: cluster.Kubeconfig(t, "default", "management")}
+	s := &hookScene{cluster: cluster, kubeconfig: cluster.Kubeconfig(t, "default", "management")}
 	cluster.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.requested.Store(r.URL.Path, true)
 		fault, _ := s.faults.Load(r.URL.Path)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 func TestPreflightGatesAScaleToZero(t *testing.T) {
@@ -46,13 +48,34 @@ func TestObjectsThatAJobDoesNotReadBlockNoSync(t *testing.T) {
 	}
 }
 
-func TestAFluxJobNamesTheLimitsThatItLacks(t *testing.T) {
-	scene := newHookScene(t, hookPool+"-- .rollout-pin.yaml --\nmaxMachines: 2\n")
-
-	older := scene.run(t, "flux", "pools", "--require-complete")
-	assert.Zero(t, older.Code, older.Stdout)
-	assert.Contains(t, older.Stdout, "Warning: the Job does not enforce the setting maxMachines")
-	assert.NotContains(t, scene.run(t, "flux", "pools", "--max-machines=2").Stdout, "maxMachines")
+func TestTheSettingsOfARevisionOnlyTightenAFluxJob(t *testing.T) {
+	upgrade := strings.Replace(hookPool, "v1.32.4", "v1.32.9", 1)
+	emptied := strings.Replace(hookPool, "replicas: 3", "replicas: 0", 1)
+	for name, c := range map[string]struct {
+		pool, settings, flag string
+		// blockedBy is empty if the sync passes.
+		blockedBy string
+	}{
+		"a lower limit":         {upgrade, "maxMachines: 2", "--max-machines=9", "rollout/too-many"},
+		"a first limit":         {upgrade, "maxMachines: 2", "--limit=0", "rollout/too-many"},
+		"a higher limit":        {upgrade, "maxMachines: 9", "--max-machines=2", "rollout/too-many"},
+		"no limit":              {upgrade, "requireApproval: false", "--max-machines=2", "rollout/too-many"},
+		"a limit that is kept":  {upgrade, "maxMachines: 3", "--max-machines=9", ""},
+		"an unchanged pool":     {hookPool, "maxMachines: 0\nmaxMinorSkew: 0", "--require-approval", ""},
+		"gated scale-downs":     {emptied, "gateScaleDown: true", "--gate-scale-down=false", "rollout/not-allowed"},
+		"scale-downs not gated": {emptied, "gateScaleDown: false", "--require-approval", "rollout/not-allowed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			flags := []string{"pools", c.flag}
+			if c.pool == upgrade {
+				flags = append(flags, "--no-rollout=false")
+			}
+			got := newHookScene(t, c.pool+"-- .rollout-pin.yaml --\n"+c.settings+"\n").run(t, "flux", flags...)
+			assert.Equal(t, c.blockedBy != "", got.Code == program.ExitFindings, got)
+			assert.NotEqual(t, 2, got.Code, got)
+			assert.Contains(t, got.Stdout, c.blockedBy)
+		})
+	}
 }
 
 // A refused read needs another role, which no flag of the Job can give it.

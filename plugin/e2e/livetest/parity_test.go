@@ -93,9 +93,8 @@ type exception struct {
 }
 
 var (
-	rolls      = answer{blockedBy: notAllowed}
-	unknown    = answer{blockedBy: notKnown}
-	unreadable = answer{notKnown, exception{paths: clusterPaths, notEvaluated: "pruned-object", because: "the shipped roles cannot read the kind"}}
+	rolls   = answer{blockedBy: notAllowed}
+	unknown = answer{blockedBy: notKnown}
 
 	newVersion      = fileEdits{"clusters/web.yaml": {"v1.33.1", "v1.33.2"}}
 	withoutHeldPool = fileEdits{"clusters/holder.yaml": {"cluster.x-k8s.io", "example.com", "MachineDeployment", "Dashboard", "DockerMachineTemplate", "Panel"}}
@@ -172,9 +171,9 @@ var editRows = []parityRow{
 		mountsSettings: true, readsInstallers: true, change: fileEdits{"clusters/holder.yaml": {"os-a", "os-b"}}, want: unknown,
 	},
 	{
-		name: "the same edit if the Jobs lack machineKinds", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
+		name: "the same edit if the Jobs get machineKinds as a flag", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
 		readsInstallers: true, change: fileEdits{"clusters/holder.yaml": {"os-a", "os-b"}},
-		want: answer{notKnown, exception{paths: preflights, says: "the setting machineKinds", because: "a Job ignores the repository's settings"}},
+		want: unknown,
 	},
 }
 
@@ -238,11 +237,11 @@ var removalRows = []parityRow{
 	{name: "a removed child that installs that CRD", part: "child", remove: []string{"clusters/child.yaml", "capi/crd.yaml"}, want: rolls},
 	{name: "the same child if its folder stays", part: "child", remove: []string{"clusters/child.yaml"}, want: rolls},
 	{name: "a removed ConfigMap with a pool", part: "config-map", remove: holder, want: unknown},
-	{name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder, want: unreadable},
+	{name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder, want: unknown},
 	{name: "a removed ManifestWork that was approved", part: "manifest-work", holderWasApproved: true, remove: holder, want: unknown},
 	{name: "an approved ManifestWork that loses its pool", part: "manifest-work", holderWasApproved: true, change: withoutHeldPool, want: unknown},
-	{name: "a removed ResourceSet with a pool", part: "resource-set", remove: holder, want: unreadable},
-	{name: "a removed Giant Swarm App", part: "app", remove: holder, want: unreadable},
+	{name: "a removed ResourceSet with a pool", part: "resource-set", remove: holder, want: unknown},
+	{name: "a removed Giant Swarm App", part: "app", remove: holder, want: unknown},
 	{name: "a removed and readable ManifestWork", part: "manifest-work", readsInstallers: true, remove: holder, want: unknown},
 	{name: "a removed and readable ResourceSet", part: "resource-set", readsInstallers: true, remove: holder, want: unknown},
 	{name: "a removed and readable App", part: "app", readsInstallers: true, remove: holder, want: unknown},

@@ -41,7 +41,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	options.Settings.DoubtsPins = req.Policy.options.doubtsPins()
 	options.KeepsMissingPools = req.Input.KeepsMissingPools
 	options.MissingEvidence = c.missingInput
-	options.PrunedOrEmptiedUnread = slices.Concat(c.change.PrunedUnexamined(c.unexamined), c.unreadWrappers)
+	options.PrunedUnexamined, options.UnreadWrappers = c.change.PrunedUnexamined(c.unexamined), c.unreadWrappers
 	result, err := evaluate.Run(c.change, options)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -27,8 +28,8 @@ type NextSync struct {
 	Approvals Approvals
 	// Files are the repository's files, or nil if the controller does not provide them.
 	Files *revision.Tree
-	// NotEvaluated names the limits in the revision's settings that the Job lacks.
-	NotEvaluated []model.NotEvaluated
+	// Settings are those of the revision, or nil if the controller does not provide them. They can only tighten the gate.
+	Settings *config.Loaded
 }
 
 // Sync is the Source for a preflight hook, a Job that runs before Flux or Argo CD syncs. It compares what is
@@ -65,6 +66,13 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.plan = plan
 	s.recordSecret = rendering.options.Conceal
 
+	var ofSettings []model.NotEvaluated
+	if s.next.Settings != nil { // The later steps of the run share the request, and so get the new policy too.
+		if r.Policy, ofSettings, err = r.Policy.tightenedBy(ctx, s.next.Settings, plan, cluster); err != nil {
+			return nil, err
+		}
+	}
+
 	var ofCluster []model.NotEvaluated
 	var unreadWrappers []model.Reference
 	change, unexamined, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
@@ -83,7 +91,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 		change:         change,
 		approvals:      approvals,
 		downloads:      rendering.downloads,
-		notEvaluated:   slices.Concat(ofCluster, plan.NotEvaluated, s.next.NotEvaluated),
+		notEvaluated:   slices.Concat(ofCluster, plan.NotEvaluated, ofSettings),
 		unexamined:     unexamined,
 		unreadWrappers: unreadWrappers,
 		rereading:      readOnce, // the hook's RBAC role permits no second read with more kinds

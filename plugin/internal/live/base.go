@@ -107,7 +107,8 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 }
 
 // readWrappers returns the live ManifestWorks and the like that hold a pool, and that stay as they are or
-// lose their last pool. Any other that holds a pool counts as new, as stored approvals expect.
+// lose their last pool. Any other that holds a pool counts as new, as stored approvals expect. It also returns
+// those in which a release of machines is edited.
 // Our roles cannot read these kinds, which may embed Secrets.
 func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.Problem, err error) {
 	for _, gk := range lists.Filter(desired.Kinds(), manifest.IsWrapper) {
@@ -120,7 +121,8 @@ func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapsho
 		for _, o := range wrappers {
 			old, exists := found.Get(gk, o.Namespace, o.Name)
 			losesPools := exists && inventory.IsOpaqueWrapper(old) && !inventory.IsOpaqueWrapper(o)
-			if losesPools || inventory.IsAppliedWrapper(o, found) {
+			editsRelease := exists && !inventory.IsOpaqueWrapper(o) && inventory.EditsMachineRelease(old, o)
+			if losesPools || inventory.IsAppliedWrapper(o, found) || editsRelease {
 				stored = append(stored, old)
 			}
 		}

@@ -16,11 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Cluster API v1.10 and v1.11 replace machines for some fields of the kubeadm configuration that the compiled-in
-// release drops or ignores. This file compares them for a pool that would otherwise keep its machines.
+// Cluster API v1.10 and v1.11 replace machines for some fields of the kubeadm configuration and of references that the
+// compiled-in release drops or ignores. This file compares them for a pool that would otherwise keep its machines.
 // A pool that rolls anyway gets no further cause, because baselines store a hash of its causes.
 
-// droppedField is a field of a kubeadm configuration that only older releases compare.
+// droppedField is a field of a kubeadm configuration or a Machine template that only older releases compare.
 type droppedField struct {
 	// paths has the path in v1beta1, followed by those to which the conversion moves the field.
 	paths []string
@@ -57,10 +57,13 @@ var (
 	droppedFields = []droppedField{
 		timeoutField,
 		retryJoinField,
-		{
-			paths: []string{"clusterConfiguration.clusterName"}, onlyKind: "KubeadmConfigTemplate", ignoredFrom: firstWithV1Beta2,
-			equal: func(a, b model.Value) bool { return a.Text() == b.Text() },
-		},
+		textOfV1Beta1("KubeadmConfigTemplate", "clusterConfiguration.clusterName"),
+		textOfV1Beta1("MachineDeployment", "infrastructureRef.uid"),
+		textOfV1Beta1("MachineDeployment", "infrastructureRef.resourceVersion"),
+		textOfV1Beta1("MachineDeployment", "infrastructureRef.fieldPath"),
+		textOfV1Beta1("MachineDeployment", "bootstrap.configRef.uid"),
+		textOfV1Beta1("MachineDeployment", "bootstrap.configRef.resourceVersion"),
+		textOfV1Beta1("MachineDeployment", "bootstrap.configRef.fieldPath"),
 		{
 			paths: []string{"clusterConfiguration.featureGates.ControlPlaneKubeletLocalMode"}, onlyKind: "KubeadmControlPlane",
 			ignoredFrom: version.ParseOrZero("v1.12.0"), isInV1Beta2: true,
@@ -73,6 +76,14 @@ var (
 		},
 	}
 )
+
+// textOfV1Beta1 describes a string that v1beta2 lacks.
+func textOfV1Beta1(kind, path string) droppedField {
+	return droppedField{
+		paths: []string{path}, onlyKind: kind, ignoredFrom: firstWithV1Beta2,
+		equal: func(a, b model.Value) bool { return a.Text() == b.Text() },
+	}
+}
 
 // comparedInitFields returns the fields of an initConfiguration, without its timeouts and what an API server adds.
 func comparedInitFields(config model.Value) map[string]string {
@@ -94,7 +105,8 @@ func (f droppedField) in(o *model.Object) model.Value {
 	return model.Value{}
 }
 
-// kubeadmConfigPath says where a control plane or template has its kubeadm configuration.
+// kubeadmConfigPath says where a control plane or template has its kubeadm configuration. The last
+// path is also that of a MachineDeployment's references.
 func kubeadmConfigPath(kind string) []string {
 	switch kind {
 	case "KubeadmControlPlane":
@@ -114,9 +126,9 @@ func durationOf(v model.Value) time.Duration {
 	return duration
 }
 
-// editedFields returns those of the fields that differ between two control planes or bootstrap templates.
+// editedFields returns those of the fields that differ between two versions of a pool or bootstrap template.
 func editedFields(fields []droppedField, old, changed *model.Object) []droppedField {
-	if changed.Kind != "KubeadmControlPlane" && changed.Kind != "KubeadmConfigTemplate" {
+	if !slices.Contains([]string{"KubeadmControlPlane", "KubeadmConfigTemplate", "MachineDeployment"}, changed.Kind) {
 		return nil
 	}
 	return lists.Filter(fields, func(f droppedField) bool {
@@ -141,6 +153,10 @@ func (m *assessment) droppedFieldEdits(old, changed *model.Object, related []*mo
 	}
 
 	release := install.ReleaseOf(install.KubeadmControlPlane, m.Base, m.New).Version
+	if changed.GroupKind() == MachineDeploymentKind {
+		oldest, _ := install.CoreReleases(m.Base, m.New)
+		release = oldest.Version
+	}
 	mayLackV1Beta2 := release.IsZero() || version.Older(release, firstWithV1Beta2, version.CoreOnly)
 	if mayLackV1Beta2 && slices.ContainsFunc(related, showsV1Beta2) {
 		// A migration moves or drops the other fields, which is no edit.

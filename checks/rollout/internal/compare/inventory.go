@@ -1,12 +1,15 @@
 package compare
 
 import (
+	"path"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Member is a pool (a control plane or worker pool) in the inventory of a snapshot.
@@ -23,6 +26,8 @@ type Member struct {
 	Object, Infrastructure engine.Object
 	// Configs are the bootstrap configurations of a control plane's Machines, nil unless all are known.
 	Configs []engine.Object
+	// HasMetadataPatch is true if the ClusterClass patches spec.template.metadata of a template of the pool's Machines.
+	HasMetadataPatch bool
 }
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
@@ -108,10 +113,29 @@ func (t *topology) members() []Member {
 		if p.observed != nil {
 			member = t.assessment.member(p.Rollout, p.observed)
 		}
+		member.HasMetadataPatch = t.after.hasClass() && p.hasMetadataPatch(t.after.blueprint.class, member.Kinds)
 		member.Kinds = append(member.Kinds, ClassKind.Kind)
 		out = append(out, member)
 	}
 	return out
+}
+
+// hasMetadataPatch reports whether an inline patch writes to the metadata in one of the pool's templates, whose kinds
+// are given. A MachinePool has no templates, and such a patch only labels its objects.
+func (p *pool) hasMetadataPatch(class *model.Object, kinds []string) bool {
+	writesMetadata := func(patch model.Value) bool {
+		return strings.HasPrefix(patch.Find("path").Text(), "/spec/template/metadata")
+	}
+	isOwnClass := func(name model.Value) bool {
+		matches, _ := path.Match(name.Text(), p.entry.Find("class").Text()) // A name may begin or end with *.
+		return matches && p.Kind == MachineDeploymentKind.Kind
+	}
+	return slices.ContainsFunc(model.ValuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}), func(d model.Value) bool {
+		match := d.Find("selector", "matchResources")
+		selectsPool := p.isControlPlaneEntry() && manifest.IsTrue(match.Find("controlPlane")) ||
+			slices.ContainsFunc(match.Find("machineDeploymentClass", "names").Items(), isOwnClass)
+		return selectsPool && slices.Contains(kinds, d.Find("selector", "kind").Text()) && slices.ContainsFunc(d.Find("jsonPatches").Items(), writesMetadata)
+	})
 }
 
 // generatedMember describes a pool that exists only as an entry of a topology.

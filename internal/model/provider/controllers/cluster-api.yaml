@@ -9,6 +9,16 @@
   removals:
   - {apiVersion: cluster.x-k8s.io/v1beta1, in: v1.16.0, use: v1beta2}
   - {apiVersion: addons.cluster.x-k8s.io/v1beta1, kinds: [ClusterResourceSet*], in: v1.16.0, use: v1beta2}
+  advisories:
+  - id: class-metadata-patch
+    summary: the new release applies a ClusterClass patch of `/spec/template/metadata` that the old release discarded, and so rotates the patched template
+    from: < 1.14.0
+    to: [">= 1.14.0"]
+    when: metadataPatch
+    note: an inline patch of the ClusterClass writes to that path in a machine or bootstrap template of the pool
+    effect: unknown
+    workaround: remove that patch from the ClusterClass before you upgrade
+    source: https://github.com/kubernetes-sigs/cluster-api/pull/13924
 
 - name: bootstrap-kubeadm
   aliases: [kubeadm, cluster-api, capi]

@@ -80,7 +80,7 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	o.revision = strings.Join(running.Revisions, ", ")
 	plan := func(options pipeline.Options, _ func(string)) (*hooks.Plan, error) {
 		planned, err := running.Plan(ctx, read, options.Parse)
-		if err == nil && o.Loaded.File == "" { // There is no settings file.
+		if err == nil && o.Loaded.File == "" && len(o.machineKinds) == 0 { // The Job has no settings file, and no kinds.
 			planned.NotEvaluated = append(planned.NotEvaluated, customKindNotes(planned.CustomKinds())...)
 		}
 		return planned, err

@@ -90,12 +90,11 @@ func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, pars
 	plan := func(options pipeline.Options, trust func(string)) (*hooks.Plan, error) {
 		return next.Plan(ctx, options.Renderer(), trust)
 	}
-	missing := missingLimitNotes(revisionSettings, o.flags.Options(), o.Loaded.MachineKinds)
-	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files, NotEvaluated: missing}, nil
+	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files, Settings: revisionSettings}, nil
 }
 
-// settingsOf parses the artifact's settings. Only approvalsDir takes effect, or a commit could switch off its
-// own check. So invalid settings are no error if the Job has its own approvalsDir.
+// settingsOf parses the artifact's settings. Only approvalsDir and stricter limits take effect, or a commit could
+// switch off its own check. So invalid settings are no error if the Job has its own approvalsDir.
 func (o *preflightFluxOptions) settingsOf(next *hooks.Reconciliation) (*config.Loaded, error) {
 	if text, err := next.Files.ReadFile(config.FileName); err == nil {
 		if parsed, err := config.Parse(text, config.FileName); err == nil || o.Loaded.ApprovalsDir == "" {

@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/distribution/reference"
@@ -56,8 +57,9 @@ repository. It changes nothing in the cluster.
 
 The Job runs in the namespace of the Kustomization or Application that it checks, unless you pass
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
-10". The Job also gets your settings maxMachines, maxMinorSkew, gateScaleDown, profile and
-featureGates as flags. The command warns of other settings that the Job will lack.`,
+10". The Job also gets your settings maxMachines, maxMinorSkew, gateScaleDown, profile,
+featureGates and machineKinds as flags, and may read the API groups of those kinds. The command warns
+of other settings that the Job will lack.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
@@ -115,6 +117,8 @@ func (o *preflightInitOptions) completeJob(ctx context.Context, job *cobra.Comma
 	}
 	limits, warnings := settingsForJob(loaded, job.Flags(), func() bool { return o.hook.Flux != nil && mayNeedDownloads(o.renderedClone(ctx)) })
 	o.hook.Args = append(o.hook.Args, limits...)
+	givenKinds, _ := job.Flags().GetStringSlice("machine-kinds") // Both Jobs have that flag.
+	o.apiGroups = append(o.apiGroups, groupsOfMachineKinds(slices.Concat(loaded.MachineKinds, givenKinds))...)
 	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
 	}

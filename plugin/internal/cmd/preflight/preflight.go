@@ -30,6 +30,7 @@ type preflightOptions struct {
 	*cli.Shared
 	flags *checkflags.Flags
 
+	machineKinds   []string
 	terminationLog string
 	timeout        time.Duration
 
@@ -70,6 +71,7 @@ func (o *preflightOptions) bind(sh *cli.Shared, cmd *cobra.Command, planner sync
 	o.flags.Expose(preflightFlags...)
 	flags.Lookup("no-rollout").DefValue = "true" // This is only for the help text; evaluate applies the default.
 	flags.BoolVar(&o.flags.Output.ReportOnly, "report-only", false, "report the problems that would block the sync, but exit with 0 so that the sync proceeds")
+	flags.StringSliceVar(&o.machineKinds, "machine-kinds", nil, "custom resources from which a controller creates machines, as Kind.group; adds to the setting machineKinds")
 	flags.StringVar(&o.terminationLog, "termination-log", "", "also write the summary of the result to this file, such as /dev/termination-log")
 	flags.DurationVar(&o.timeout, "timeout", defaultPreflightTimeout, "block the sync if the check takes longer than this")
 	cmd.PreRunE = func(*cobra.Command, []string) error { return o.complete() }

@@ -72,6 +72,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (s
 	if err != nil {
 		return syncResult{}, err
 	}
+	req.Policy = req.Policy.WithMachineKinds(o.machineKinds)
 	next := &checkrun.Sync{Controller: planner}
 	req.Source = next
 	req.Selects = nil     // A sync is applied as a whole, so --namespace must not narrow the check.

@@ -9,13 +9,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
-// The Job ignores the repository's settings, or a commit could switch off its own check. So `preflight init`
+// The repository's settings can at most tighten a Job, or a commit could switch off its own check. So `preflight init`
 // copies the gate's limits into the Job's flags, and names the settings that it does not copy.
 
 // copiedSettings has the flag for each setting that the Job gets.
@@ -25,6 +25,7 @@ var copiedSettings = map[string]string{
 	"maxMinorSkew":  "max-minor-skew",
 	"profile":       "profile",
 	"featureGates":  "feature-gates",
+	"machineKinds":  "machine-kinds",
 }
 
 // optInSettings have a flag too, but the user must ask for it. A cluster causes warnings and notes that CI
@@ -59,6 +60,8 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 		case (row.Name == "fetch" || row.Name == "fetchAllow") && !mayDownload():
 		case row.Name == "featureGates":
 			args = append(args, "--"+flag+"="+loaded.Gates())
+		case row.Name == "machineKinds":
+			args = append(args, "--"+flag+"="+strings.Join(loaded.MachineKinds, ","))
 		case copiedSettings[row.Name] != "":
 			args = append(args, strings.TrimSuffix(fmt.Sprintf("--%s=%v", flag, row.Value), "=true"))
 		case row.Value == false: // That is the Job's default.
@@ -72,28 +75,6 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 	return args, warnings
 }
 
-// missingLimitNotes names the settings of a revision by which CI blocks changes that this Job passes. job and
-// jobKinds are the options and the machineKinds with which the Job runs.
-func missingLimitNotes(revision *config.Loaded, job checkrun.Options, jobKinds []string) []model.NotEvaluated {
-	const regenerate = "repeat preflight init with --overwrite, and push the new Job"
-	var notes []model.NotEvaluated
-	for _, limit := range []struct {
-		setting   string
-		isMissing bool
-		advice    string
-	}{
-		{"maxMachines", isLower(revision.MaxMachines, job.Limits.MaxMachines), regenerate},
-		{"maxMinorSkew", isLower(revision.MaxMinorSkew, job.Topology.MaxMinorSkew), regenerate},
-		{"machineKinds", slices.ContainsFunc(revision.MachineKinds, func(kind string) bool { return !slices.Contains(jobKinds, kind) }), mountAdvice},
-	} {
-		if limit.isMissing {
-			because := "the Job does not enforce the setting " + limit.setting + " of " + config.FileName
-			notes = append(notes, model.NotEvaluated{ID: evidence.PreflightSettings, Because: because, How: limit.advice})
-		}
-	}
-	return notes
-}
-
 // customKindNotes is for a Job that cannot see the revision's settings, whose machineKinds may list these kinds.
 func customKindNotes(customKinds []string) []model.NotEvaluated {
 	if len(customKinds) == 0 {
@@ -103,9 +84,15 @@ func customKindNotes(customKinds []string) []model.NotEvaluated {
 	return []model.NotEvaluated{{
 		ID:      evidence.CustomKinds,
 		Because: "the Job lacks the setting machineKinds, so it does not know whether machines are created from " + lists.JoinAtMost(customKinds, maxListed),
-		How:     "if your settings list such a kind, " + mountAdvice,
+		How:     "if your settings list such a kind, repeat preflight init with --overwrite, and push the new Job and its role",
 	}}
 }
 
-// isLower compares two limits, of which nil is unlimited.
-func isLower(limit, than *int) bool { return limit != nil && (than == nil || *limit < *than) }
+// groupsOfMachineKinds returns the API groups that the Job must read to compare the objects of these kinds. It leaves
+// out those without a dot, which are built in.
+func groupsOfMachineKinds(names []string) []string {
+	return lists.FilterMap(names, func(name string) (string, bool) {
+		group := kinds.ParseKind(name).Group
+		return group, strings.Contains(group, ".") && !kinds.IsMachineAPIGroup(group)
+	})
+}

@@ -68,6 +68,21 @@ func observedPlane(commands string) string {
 		machine("Kubeadm", "preKubeadmCommands: ["+commands+"], joinConfiguration: {controlPlane: {}}")
 }
 
+// patchedTopology is a Cluster whose class patches a path in the machine template of its control plane.
+func patchedTopology(path string) string {
+	ref := func(group, kind string) string {
+		return "{templateRef: {apiVersion: " + group + ".cluster.x-k8s.io/v1beta2, kind: " + kind + ", name: a}"
+	}
+	const empty = "spec: {template: {spec: {}}}"
+	selector := "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachineTemplate, matchResources: {controlPlane: true}}"
+	return object("cluster.x-k8s.io/v1beta2", "ClusterClass", "a", "spec: {infrastructure: "+ref("infrastructure", "DockerClusterTemplate")+"}, "+
+		"controlPlane: "+ref("controlplane", "KubeadmControlPlaneTemplate")+", machineInfrastructure: "+ref("infrastructure", "DockerMachineTemplate")+"}}, "+
+		"patches: [{name: a, definitions: [{selector: "+selector+", jsonPatches: [{op: add, path: "+path+", value: {labels: {a: b}}}]}]}]}") +
+		object("infrastructure/v1beta2", "DockerClusterTemplate", "a", empty) + object("infrastructure/v1beta2", "DockerMachineTemplate", "a", empty) +
+		object("controlplane/v1beta2", "KubeadmControlPlaneTemplate", "a", empty) +
+		object("cluster.x-k8s.io/v1beta2", "Cluster", "shop", "spec: {topology: {classRef: {name: a}, version: v1.33.1, controlPlane: {replicas: 3}}}")
+}
+
 func machinePool(kind, version, infrastructure string) string {
 	return object("cluster.x-k8s.io/v1beta2", "MachinePool", "pool", "spec: {clusterName: shop, replicas: 2, template: {spec: {version: "+version+
 		", infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: "+kind+", name: pool}}}}") +
@@ -126,10 +141,16 @@ func trials() map[string][]trial {
 	const joined, windows = "joinConfiguration: {discovery: {bootstrapToken: {}}", "spec: {template: {osDisk: {osType: Windows}}}"
 	kubeadm, k0s, rke2, talos := upgrading("ControlPlane", "kubeadm"), upgrading("ControlPlane", "k0sproject-k0smotron"), upgrading("ControlPlane", "rke2"), upgrading("ControlPlane", "talos")
 	aws, azure := upgrading("Infrastructure", "aws"), upgrading("Infrastructure", "azure")
+	core := upgrading("Core", "cluster-api")
 	image := func(name string) string { return "env: [{name: IMAGE_SHARED_INGRESS_HAPROXY, value: " + name + "}]" }
 	selfManaged := textedit.First(storedPool("2862414f", ""), sharedIngress, "type: AWS")
 	talosPlane := plane("Talos", "controlPlaneConfig: {controlplane: {talosVersion: v1.3}}")
 	return map[string][]trial{
+		"class-metadata-patch": {
+			core("v1.13.5", "v1.14.2", patchedTopology("/spec/template/metadata"), unknown),
+			core("v1.12.11", "v1.13.5", patchedTopology("/spec/template/metadata"), no),
+			core("v1.13.5", "v1.14.2", patchedTopology("/spec/template/spec/extra"), no),
+		},
 		"kubeadm-format": {kubeadm("v1.0.4", "v1.1.0", plane("Kubeadm", ""), yes), kubeadm("v1.0.4", "v1.1.1", plane("Kubeadm", ""), no)},
 		"kubeadm-timeout": {
 			kubeadm("v1.10.8", "v1.11.3", plane("Kubeadm", withTimeout), yes),

@@ -55,6 +55,7 @@ func clusterAPIPools(in Input) []*pool {
 		}
 		out = append(out, &pool{verdict: found.Rollout, object: found.Source, subject: provider.Subject{
 			Kinds: found.Kinds, Self: found.Object, Infrastructure: found.Infrastructure, Configs: found.Configs, Outdated: outdated[found.Source],
+			MetadataPatch: found.HasMetadataPatch,
 		}})
 	}
 	return out

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -104,32 +104,54 @@ func (r *Result) keepsEveryMachine() bool {
 	return !slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Disposition == Unaccounted })
 }
 
-// accountForUnreadWrappers finds the ManifestWorks and the like that lose a pool, although the role cannot
-// read them. Blocking them all would stop the removal of every add-on. But while such a wrapper holds a pool,
-// no sync passes without its approval, so the approvals show which of them held one.
-func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Change, error) {
-	const reason = "it cannot be read from the cluster, and its last approval is for content that this change removes, which may be a pool"
-	if len(options.PrunedOrEmptiedUnread) == 0 || options.Approvals.Ledger == nil || !options.Limits.Active() {
+// embeddedReleaseHazard reports the edit of a release of machines in a ManifestWork or the like, unless the release is
+// rendered. A preflight never renders it, because its sources are in another cluster.
+func embeddedReleaseHazard(mgmt management.Cluster, c *objectChange) string {
+	if !mgmt.Change.Live || c.action != updated || c.mayEqualStored() || !inventory.EditsMachineRelease(c.old, c.new) {
+		return ""
+	}
+	id := render.ID{Kind: c.new.Kind, Namespace: c.new.Namespace, Name: c.new.Name}
+	if slices.ContainsFunc(mgmt.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && len(u.Children) > 0 }) {
+		return ""
+	}
+	return "the change edits a release inside this object, which was not rendered, and whose values suggest machines"
+}
+
+// accountForUnreadInstallers finds the ManifestWorks and the like that are pruned although it is unknown what they
+// have installed. It also finds those that stay but lose a pool, although the role cannot read them. While such a
+// wrapper holds a pool, no sync passes without its approval, so the approvals show which of them held one.
+func accountForUnreadInstallers(mgmt management.Cluster, options Options) ([]Change, error) {
+	if !options.Limits.Active() {
 		return nil, nil
 	}
+	changes := lists.FilterMap(options.PrunedUnexamined, func(ref model.Reference) (Change, bool) {
+		entry := unreadInstallerChange(ref, "the sync may delete it, and with it what it has installed, which is unknown and may include pools")
+		entry.needed.request.How = "if the role or dump lacks the object, add it"
+		return entry, inventory.IsInstaller(ref.GroupKind)
+	})
+	if len(options.UnreadWrappers) == 0 || options.Approvals.Ledger == nil {
+		return changes, nil
+	}
+
 	if err := options.Approvals.load(&gate.Input{New: mgmt.Written}); err != nil {
 		return nil, err
 	}
-	return lists.FilterMap(options.PrunedOrEmptiedUnread, func(ref model.Reference) (Change, bool) {
-		if !manifest.IsWrapper(ref.GroupKind) {
-			return Change{}, false
-		}
-		entry := Change{Type: Object, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Disposition: Unaccounted, Reason: reason}
-		entry.object = inventory.ObjectWithOnlyName(ref)
-		request := approvalRequest{
-			Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
-			Message: entry.Title() + ": " + reason, Note: reason, OrReview: true,
-			Digest: gaps.RemovalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
-		}
-		entry.needed = &neededApproval{request: request}
+	return append(changes, lists.FilterMap(options.UnreadWrappers, func(ref model.Reference) (Change, bool) {
+		entry := unreadInstallerChange(ref, "it cannot be read from the cluster, and its last approval is for content that this change removes, which may be a pool")
+		return entry, hasApprovalOfOtherContent(mgmt, entry.needed.request, options)
+	})...), nil
+}
 
-		return entry, hasApprovalOfOtherContent(mgmt, request, options)
-	}), nil
+// unreadInstallerChange asks for the approval that git gives to the removal of a unit.
+func unreadInstallerChange(ref model.Reference, reason string) Change {
+	entry := Change{Type: Object, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Disposition: Unaccounted, Reason: reason}
+	entry.object = inventory.ObjectWithOnlyName(ref)
+	entry.needed = &neededApproval{request: approvalRequest{
+		Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
+		Message: entry.Title() + ": " + reason, Note: reason, OrReview: true,
+		Digest: gaps.RemovalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
+	}}
+	return entry
 }
 
 // hasApprovalOfOtherContent reports whether a wrapper has an approval that is neither for its removal nor for

@@ -67,8 +67,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	objects := accountForObjects(change, mgmtResults, unrendered, digests, kapp, options)
 	units := accountForUnits(change, unrendered)
 	files, counts := accountForFiles(change, unrendered, options.MachineKinds)
-	skipped := skippedEdits(mgmtResults, options.MachineKinds)              // those that Flux or Argo CD is told not to apply
-	wrappers, err := accountForUnreadWrappers(mgmtResults[0].mgmt, options) // A live base is one management cluster.
+	skipped := skippedEdits(mgmtResults, options.MachineKinds)                // those that Flux or Argo CD is told not to apply
+	wrappers, err := accountForUnreadInstallers(mgmtResults[0].mgmt, options) // A live base is one management cluster.
 	if err != nil {
 		return nil, err
 	}

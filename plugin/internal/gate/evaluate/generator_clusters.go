@@ -33,11 +33,12 @@ type poolSet struct {
 }
 
 func findPoolSets(change *pipeline.Change) (sets []poolSet) {
-	if change.BaseIsPlain() {
-		return nil
+	units := change.Units.Base
+	if change.BaseIsPlain() { // A cluster or dump does not show what a set delivers, so those of the input stand in.
+		units = change.Units.Head
 	}
-	for _, u := range change.Units.Base {
-		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && u.InBothRevisions()
+	for _, u := range units {
+		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && (u.InBothRevisions() || change.BaseIsPlain())
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
 			sets = append(sets, newPoolSet(u))
 		}
@@ -105,7 +106,8 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 func editedSelectionLabels(c *objectChange) []string {
 	return lists.FilterMap(c.fields, func(f field) (string, bool) {
 		key, isLabel := f.labelKey()
-		return key, isLabel && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
+		isFilledInByHub := c.base == clusterBase && f.new.Text() == "auto-detect"
+		return key, isLabel && !isFilledInByHub && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
 	})
 }
 

@@ -58,13 +58,14 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		c.hazard,
 		namespaceHazard(c, f.relations.poolNamespaces),
 		adoptionHazard(mgmt, c),
+		embeddedReleaseHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
 	)
 	if c.hazard == "" {
 		c.hazard, c.hazardousLabels = releaseLabelHazard(c)
 	}
-	if c.hazard == "" {
+	if c.hazard == "" && !c.mayEqualStored() && !c.mayBeMissingFromBase(f.relations.baseIsPlain) {
 		c.hazard, c.hazardousLabels = clusterSelectionHazard(c, f.relations.poolSets), editedSelectionLabels(c)
 	}
 

@@ -96,7 +96,7 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 	if object == nil || !isFurther(mgmt, o) && !mgmt.Scope.Reports(object) {
 		return nil
 	}
-	if c := takenNameChange(o, relations.poolSets); c != nil && o.Of == nil {
+	if c := takenNameChange(o, relations.poolSets); c != nil && o.Of == nil && !relations.baseIsPlain { // There, it may only look new.
 		return c
 	}
 	if !o.Changes() {
@@ -110,7 +110,7 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 	}
 
 	// An object that delivers others, such as a HelmRelease, is left to accountForUnits. The exception is
-	// a wrapper, such as a ManifestWork, whose change endangers an embedded pool or its Namespace.
+	// a wrapper, such as a ManifestWork, whose change endangers an embedded pool, release or Namespace.
 	if !manifest.IsWrapper(o.GroupKind) {
 		return nil
 	}
@@ -119,7 +119,7 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 		return nil
 	}
 	isBaseRendered := !relations.baseIsPlain && !mgmt.Change.Live // If so, the gap of the old unit reports the loss.
-	if c.losesLastPool() && !isBaseRendered || namespaceHazard(c, relations.poolNamespaces) != "" {
+	if c.losesLastPool() && !isBaseRendered || namespaceHazard(c, relations.poolNamespaces) != "" || embeddedReleaseHazard(mgmt, c) != "" {
 		return c
 	}
 	return nil

@@ -36,8 +36,10 @@ type Options struct {
 	BaseUnknown bool
 	// MissingEvidence is what the caller could not get, without which a gate must not pass.
 	MissingEvidence []model.Problem
-	// PrunedOrEmptiedUnread are objects whose content in the cluster is unknown, and that hold no pool after the change.
-	PrunedOrEmptiedUnread []model.Reference
+	// PrunedUnexamined are objects that the change may prune, and whose content is unknown.
+	PrunedUnexamined []model.Reference
+	// UnreadWrappers are ManifestWorks and the like that the role cannot read, and that hold no pool after the change.
+	UnreadWrappers []model.Reference
 	// Store returns the change of one management cluster as its API server would store it.
 	Store func(apiserver.Change) (apiserver.Outcome, error)
 }

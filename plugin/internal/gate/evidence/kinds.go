@@ -367,7 +367,7 @@ var kinds = []Kind{
 	{
 		ID:       CustomKinds,
 		Title:    "The preflight Job for Argo CD cannot see whether the setting machineKinds lists a kind of the sync",
-		Fix:      "If it does, mount a settings file into the pod, and pass `-- --config PATH` to `preflight init`.",
+		Fix:      "If it does, repeat `preflight init` with --overwrite.",
 		Optional: true,
 	},
 	{
@@ -390,8 +390,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:       PreflightSettings,
-		Title:    "The repository's settings have a limit that the preflight Job lacks",
-		Fix:      "Repeat `preflight init` with --overwrite, and follow its advice.",
+		Title:    "The setting machineKinds lists a kind that the preflight Job cannot read",
+		Fix:      "Repeat `preflight init` with --overwrite, and push the new Job and its role.",
 		Optional: true,
 	},
 	{

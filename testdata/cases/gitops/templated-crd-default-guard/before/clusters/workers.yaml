@@ -1,0 +1,4 @@
+apiVersion: platform.example.com/v1
+kind: WorkerGroup
+metadata: {name: web, namespace: fleet}
+spec: {size: small}
