@@ -203,8 +203,9 @@ func TestAPlacementIsComparedWithTheCluster(t *testing.T) {
 				return program.RunLive(t, scene.kubeconfig, append(args, "-f", ".", "--base", "live")...)
 			}
 
+			// Without its cluster Secrets, the set itself needs an approval against any cluster.
+			require.Zero(t, run("approve", "ApplicationSet/argocd/pools", "--reason", "reviewed").Code)
 			got := run("check", "--require-approval")
-			t.Log(got)
 			if c.blocked {
 				require.Equal(t, program.ExitFindings, got.Code, got)
 				assert.Contains(t, got.Stdout, "Placement argocd/hubs")

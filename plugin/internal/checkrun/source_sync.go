@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -58,6 +59,13 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 	if s.next, err = s.Controller.Next(ctx, hooks.NewReader(cluster), rendering.options.Parse); err != nil {
 		return nil, err
+	}
+	if settings := s.next.Settings; settings != nil && len(settings.MachineKinds) > 0 { // The parser must keep those kinds.
+		widened := r
+		widened.referencedKinds = lists.Map(settings.MachineKinds, kinds.ParseKind)
+		if rendering, err = widened.newRenderer(ctx, r.Cluster); err != nil {
+			return nil, err
+		}
 	}
 	plan, err := s.next.Plan(rendering.options, r.trustURL)
 	if err != nil {

@@ -92,6 +92,11 @@ func comparedInitFields(config model.Value) map[string]string {
 		isDefault := path == ".nodeRegistration.imagePullPolicy" && text == "IfNotPresent" || path == ".localAPIEndpoint.bindPort" && text == "0"
 		return isDefault || strings.HasPrefix(path, ".timeouts.") || path == ".apiVersion" || path == ".kind"
 	})
+	for path, text := range fields {
+		if ttl, err := time.ParseDuration(text); err == nil && strings.HasSuffix(path, ".ttl") {
+			fields[path] = ttl.String() // A webhook stores 24h as 24h0m0s.
+		}
+	}
 	return fields
 }
 

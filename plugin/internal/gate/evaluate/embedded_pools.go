@@ -126,7 +126,7 @@ func accountForUnreadInstallers(mgmt management.Cluster, options Options) ([]Cha
 	}
 	changes := lists.FilterMap(options.PrunedUnexamined, func(ref model.Reference) (Change, bool) {
 		entry := unreadInstallerChange(ref, "the sync may delete it, and with it what it has installed, which is unknown and may include pools")
-		entry.needed.request.How = "if the role or dump lacks the object, add it"
+		entry.needed.request.How = "grant the role the verb get on its kind, or add the object to the dump, if either lacks it"
 		return entry, inventory.IsInstaller(ref.GroupKind)
 	})
 	if len(options.UnreadWrappers) == 0 || options.Approvals.Ledger == nil {

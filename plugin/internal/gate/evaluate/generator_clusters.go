@@ -27,7 +27,8 @@ import (
 
 // poolSet is an ApplicationSet of the base that may deliver pools, and that the change keeps.
 type poolSet struct {
-	unit *target.Unit
+	// unit is from the base, unless that is a cluster or a dump. next is from the head.
+	unit, next *target.Unit
 	// hasDecisionGenerator is for a Cluster Decision Resource generator, and hasClusterGenerator for a Cluster generator.
 	hasDecisionGenerator, hasClusterGenerator bool
 }
@@ -38,23 +39,30 @@ func findPoolSets(change *pipeline.Change) (sets []poolSet) {
 		units = change.Units.Head
 	}
 	for _, u := range units {
-		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && (u.InBothRevisions() || change.BaseIsPlain())
+		next := u
+		if !change.BaseIsPlain() {
+			next = u.HeadVersion()
+		}
+		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && next != nil
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
-			sets = append(sets, newPoolSet(u))
+			sets = append(sets, newPoolSet(u, next))
 		}
 	}
 	return sets
 }
 
-func newPoolSet(u *target.Unit) poolSet {
+func newPoolSet(u, next *target.Unit) poolSet {
 	has := func(generator string) bool { return len(argocd.Generators(u.Definition.Find("spec"), generator)) > 0 }
-	return poolSet{unit: u, hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters")}
+	return poolSet{
+		unit: u, next: next,
+		hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters"),
+	}
 }
 
 // title names the set in a message. It includes the file, since several management clusters may have a set of this
 // name.
 func (s poolSet) title() string {
-	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
+	return s.unit.String() + " (" + s.next.Position().File + ")"
 }
 
 func (s poolSet) usesClusters() bool { return s.hasDecisionGenerator || s.hasClusterGenerator }
@@ -69,7 +77,8 @@ func skippedSelectionKinds(change *pipeline.Change) []model.GroupKind {
 
 // clusterSelectionHazard says how a change may take clusters from one of the sets, or returns "".
 func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
-	if c.action == kept {
+	baseIsPlain := len(sets) > 0 && sets[0].unit == sets[0].next
+	if c.action == kept || c.mayEqualStored() || c.mayBeMissingFromBase(baseIsPlain) {
 		return ""
 	}
 	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) })
@@ -82,7 +91,7 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 
 // isEndangeredBy judges the change of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
-	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
+	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.next)
 	switch {
 	case c.action == created: // The cluster may exist already, and a taint makes Placements drop it.
 		return mayLosePools && c.new.GroupKind() == kinds.ManagedCluster && len(c.new.Find("spec", "taints").Items()) > 0

@@ -65,7 +65,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	if c.hazard == "" {
 		c.hazard, c.hazardousLabels = releaseLabelHazard(c)
 	}
-	if c.hazard == "" && !c.mayEqualStored() && !c.mayBeMissingFromBase(f.relations.baseIsPlain) {
+	if c.hazard == "" {
 		c.hazard, c.hazardousLabels = clusterSelectionHazard(c, f.relations.poolSets), editedSelectionLabels(c)
 	}
 
