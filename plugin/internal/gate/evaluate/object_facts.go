@@ -58,6 +58,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		c.hazard,
 		namespaceHazard(c, f.relations.poolNamespaces),
 		adoptionHazard(mgmt, c),
+		embeddedReleaseHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
 	)
