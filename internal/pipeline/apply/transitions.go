@@ -29,9 +29,9 @@ const (
 // Each gap tells the user of one such unknown effect. u is the unit in the head, and u.OtherSide the same
 // in the base. A base that was read from a cluster has no gaps of this sort, since it shows the real state.
 func TransitionGaps(u *target.Unit) []render.Gap {
-	if u.MayReplaceCopy {
-		reason := "it is edited, and another file has its old version, so it is unknown whether it is for the same management cluster or a new one"
-		return []render.Gap{transitionGap(u, "it may replace a namesake", reason, model.AdviseOrReview("if the other file is a saved copy, delete it or name it with --ignore"))}
+	if u.LeavesPathOfCopy {
+		reason := "its sync.path changes, and another FluxInstance keeps the old path, so it is unknown whether Flux deletes the objects of that path"
+		return []render.Gap{transitionGap(u, "it leaves the path of another FluxInstance", reason, model.AdviseOrReview("if the other one is a saved copy, delete it or name it with --ignore"))}
 	}
 	hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster
 	if !hasRenderedBase || !hasController(u) {
@@ -51,10 +51,6 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 	if startsPruning(u) {
 		reason := "pruning is switched on by this change, so Argo CD also deletes objects that earlier commits removed. Git does not show which of those objects are still in the cluster"
 		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, model.Advise(useLiveBase)))
-	}
-	if fields := render.DisputedEdits(u.OtherSide.Unit, u.Unit); len(fields) > 0 && mayDeliverMachinesOrUnits(u) {
-		reason := "kustomize and kubectl read " + lists.JoinAtMost(fields, 2) + " differently, because of a merge key (<<) or a missing final newline, and the output does not show the edit that one of them sees"
-		gaps = append(gaps, transitionGap(u, manifest.Hash(fields...), reason, model.AdviseReview()))
 	}
 	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"

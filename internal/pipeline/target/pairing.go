@@ -12,7 +12,7 @@ func (c *Comparison) pairUnits() {
 		c.pairBy(keyOf)
 	}
 	c.findSuccessors()
-	c.findReplacements()
+	c.findPathsLeftToCopies()
 }
 
 // pairingKey is what two units must have in common to be paired. A rule leaves the other fields empty.

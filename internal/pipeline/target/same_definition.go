@@ -1,9 +1,9 @@
 package target
 
 import (
-	"cmp"
 	"path"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -56,44 +56,28 @@ func (c *Comparison) findSuccessors() {
 	}
 }
 
-// findReplacements marks the definitions that may only look new, because a saved copy has taken their place:
+// findPathsLeftToCopies marks each FluxInstance whose new sync path a saved copy may hide:
 //
-//	hub/flux.yaml       FluxInstance flux   synced clusters/blue, and syncs clusters/green after the change
-//	archive/flux.yaml   FluxInstance flux   syncs clusters/blue, so that cluster seems to be unchanged
-func (c *Comparison) findReplacements() {
-	isAppliedByHand := func(u *Unit) bool { return u.Root() == u && u.ParentUnit != nil && !u.Undelivered }
-	namesakes := map[render.ID][]*Unit{}
-	for _, head := range lists.Filter(c.Head, isAppliedByHand) {
-		namesakes[head.ID] = append(namesakes[head.ID], head)
-	}
-	for _, head := range c.Head {
-		head.MayReplaceCopy = leavesPathOfCopy(head)
-	}
-	for _, base := range lists.Filter(c.Base, isAppliedByHand) {
-		isInSameFile := func(head *Unit) bool {
-			return head != nil && head.ParentUnit != nil && head.ParentUnit.ID == base.ParentUnit.ID
+//	hub/flux.yaml       synced clusters/blue, and syncs clusters/green after the change
+//	archive/flux.yaml   syncs clusters/blue, so that cluster seems to be unchanged
+func (c *Comparison) findPathsLeftToCopies() {
+	pathOf := func(o *render.Object) string { return path.Join("/", o.Find("spec", "sync", "path").Text()) }
+	byFile, isSynced := map[string][]*Unit{}, map[string]bool{}
+	for _, u := range DeliveredUnits(c.Head) {
+		if u.Kind == manifest.FluxInstance.Kind {
+			byFile[u.Definition.Origin.File] = append(byFile[u.Definition.Origin.File], u)
+			isSynced[pathOf(u.Definition)] = true
 		}
-		isCopy := func(head *Unit) bool { return manifest.Equal(head.Definition.Object, base.Definition.Object) }
-		if isInSameFile(base.OtherSide) || !slices.ContainsFunc(namesakes[base.ID], isCopy) {
+	}
+	for old := range objectsOf(DeliveredUnits(c.Base)) {
+		if old.GroupKind() != manifest.FluxInstance || old.Unit.Graph() == nil || !isSynced[pathOf(old.Object)] {
 			continue
 		}
-		for _, head := range namesakes[base.ID] {
-			if head.OtherSide == nil && isInSameFile(head) && head.Destination == base.Destination && !isCopy(head) {
-				head.MayReplaceCopy = true
-			}
+		inFile := byFile[strings.TrimPrefix(old.Origin.File, old.Unit.Graph().Prefix)]
+		if len(inFile) > 0 && !slices.ContainsFunc(inFile, func(u *Unit) bool { return pathOf(u.Definition) == pathOf(old.Object) }) {
+			inFile[0].LeavesPathOfCopy = true
 		}
 	}
-}
-
-// leavesPathOfCopy reports whether a FluxInstance that applies itself gets another path. A copy that keeps the old
-// path seems to apply it, along with all that the old path has.
-func leavesPathOfCopy(head *Unit) bool {
-	root := head.Root()
-	if head.Kind != manifest.FluxInstance.Kind || root == nil || root == head || root.ID != head.ID || root.OtherSide == nil {
-		return false
-	}
-	pathOf := func(u *Unit) string { return path.Join("/", u.Definition.Find("spec", "sync", "path").Text()) }
-	return pathOf(head) != pathOf(cmp.Or(head.OtherSide, root)) && pathOf(head) != pathOf(root)
 }
 
 // folderNames has the names of some objects of one revision, by the folder of their target.

@@ -87,8 +87,8 @@ type Unit struct {
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
-	// MayReplaceCopy is true for an edited unit whose old version another file keeps; see findReplacements.
-	MayReplaceCopy bool
+	// LeavesPathOfCopy is true for a FluxInstance that gets another sync path, while a second one keeps the old path.
+	LeavesPathOfCopy bool
 	// HelmSwitch is set if the change may move the unit to another version of Helm.
 	HelmSwitch *render.HelmSwitch
 	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.

@@ -326,7 +326,9 @@ func TestRepairOfAUnitThatHasFailedBeyondTheLimit(t *testing.T) {
 		runGit(t, "commit", "-q", "--allow-empty", "-m", "other")
 	}
 	onlyAccount.write(t)
-	assert.Contains(t, gateBothWays(t, 1, notEvaluated), "name that commit with --base-ref")
+	report := gateBothWays(t, 1, notEvaluated)
+	assert.Contains(t, report, "name that commit with --base-ref")
+	assert.NotContains(t, report, "merge what the base lacks first")
 
 	assert.Contains(t, program.Run(t, "check", "-f", ".", "--base-ref", ids[0], "--no-rollout").Stdout, poolGoes)
 	approveWorkTree(t)

@@ -36,6 +36,8 @@ func (f *finder) addBaseGaps(u *target.Unit) {
 			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
 			gap.Advice.SetFinal(u.ReviewAdvice())
 			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
+		case gap.StopsBuild() && f.searchEnded(u, pipeline.LimitReached):
+			gap.Advice = render.Advice{Remedy: model.AdviseReview()}
 		case isClosedByChange(u, gap):
 			gap.Advice = render.Advice{Remedy: model.Advise(render.MergeItFirst)}
 		}

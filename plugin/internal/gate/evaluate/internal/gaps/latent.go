@@ -30,7 +30,7 @@ func (f *finder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 		// A manifest that its kustomization leaves out may be applied by hand. Only two git revisions show
 		// that it was edited.
 		return f.change.ComparesRevisions()
-	case u.IsAdded() && !u.MayReplaceCopy:
+	case u.IsAdded() && !u.LeavesPathOfCopy:
 		return f.newUnitHidesMachineChange(u, gap)
 	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.change.Units.Head, u, gap.File)
