@@ -52,6 +52,10 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 		reason := "pruning is switched on by this change, so Argo CD also deletes objects that earlier commits removed. Git does not show which of those objects are still in the cluster"
 		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, model.Advise(useLiveBase)))
 	}
+	if fields := render.DisputedEdits(u.OtherSide.Unit, u.Unit); len(fields) > 0 && mayDeliverMachinesOrUnits(u) {
+		reason := "kustomize and kubectl read " + lists.JoinAtMost(fields, 2) + " differently, because of a merge key (<<) or a missing final newline, and the output does not show the edit that one of them sees"
+		gaps = append(gaps, transitionGap(u, manifest.Hash(fields...), reason, model.AdviseReview()))
+	}
 	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"
 		gaps = append(gaps, transitionGap(u, unreadableSourceKey, reason, model.Advise(sourceAdvice(u))))
