@@ -1,2 +1,0 @@
-size: small
-count: 3
