@@ -94,14 +94,12 @@ func (f *finder) configsEditedByOtherUnits(appSet *target.Unit) (edited []target
 	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(appSet) })
 	definitions := lists.FlatMap(f.change.Units.Entries, func(e *target.Entry) []*target.Entry { return append([]*target.Entry{e}, e.Further...) })
 	for _, e := range lists.Filter(definitions, func(e *target.Entry) bool { return e.Role != target.ReferenceTarget }) {
-		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInHead) == 0 {
+		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInBase) == 0 || len(e.RenderedInHead) == 0 {
 			continue
 		}
-		changed := e.RenderedInHead[0]
-		// A new ConfigMap counts too, because a pool that has been waiting for it then rolls.
-		isUnchanged := len(e.RenderedInBase) > 0 && haveSameContent(e.RenderedInBase[0].Object, changed.Object)
+		old, changed := e.RenderedInBase[0], e.RenderedInHead[0]
 		mayReachPools := changed.Unit.IsControllerManaged() && target.Key{Folder: appSet.Target.Folder}.MayBeSame(target.Key{Folder: e.Target.Folder})
-		if !mayReachPools || !changed.Unit.Changed() || isUnchanged {
+		if !mayReachPools || !changed.Unit.Changed() || haveSameContent(old.Object, changed.Object) {
 			continue
 		}
 		o := render.SourceObject{Object: changed.Object, NameGlob: changed.Link().Name, NamespaceGlob: e.Namespace}
