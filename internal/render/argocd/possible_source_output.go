@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -157,36 +156,10 @@ func (p possibleSource) poolNamespaces(rendered *render.Output, objects []render
 			found = append(found, render.NamespacePattern{Name: "*"}) // Other values may choose another namespace.
 		}
 	}
-	if p.parameterChoosesNamespace(objects) {
-		found = append(found, render.NamespacePattern{Name: "*"})
-	}
 	if len(rendered.Gaps) > 0 || !p.isPlainFolder(rendered) && len(found) == 0 {
 		found = append(found, render.NamespacePattern{Name: appset.NameGlob(destination), IsAssumed: true})
 	}
 	return found
-}
-
-// parameterChoosesNamespace reports whether a generator's parameter may put a pool into another namespace than its
-// placeholder does, as in {{ if eq .Values.tier "gold" }}. It renders the chart again, and traces the parameters.
-func (p possibleSource) parameterChoosesNamespace(objects []render.SourceObject) bool {
-	// A name such as machines-{{name}} is printed rather than chosen, unless it is the destination.
-	mayBeChosen := func(o *render.Object) bool {
-		own := ownNamespace(o)
-		return kinds.OwnsMachines(o.GroupKind()) && (!appset.IsOpaque(own) || own == p.destinationNamespace())
-	}
-	hasCandidate := slices.ContainsFunc(objects, func(o render.SourceObject) bool { return mayBeChosen(o.Object) })
-	if !hasCandidate || !hasUnknownGeneratorParameter(p.source.Find("helm")) {
-		return false
-	}
-
-	traced := *p.build.lastRelease
-	traced.IsGuess = func(text string) bool { return appset.IsOpaque(text) && !appset.HasFixedText(text) }
-	recipe := p.build.Scratch(p.build.Definition())
-	recipe.RecordInput("traced parameters", p.job.Digests().Change)
-	chart.Plan(recipe, &traced)
-	return slices.ContainsFunc(recipe.Seal().Render().Objects, func(o *render.Object) bool {
-		return mayBeChosen(o) && slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool { return field.Field == "metadata.namespace" })
-	})
 }
 
 // isExact reports whether every generated Application gets the objects that were rendered here.

@@ -41,8 +41,6 @@ type Release struct {
 	TemplateOnly, SkipTests bool
 	// HasUnknownValues is true if some values are not known, so that a failure proves nothing.
 	HasUnknownValues bool
-	// IsGuess, if set, recognizes a text in the values that stands for another one.
-	IsGuess func(string) bool
 	// Substituted are the secrets that Flux put in place of a ${variable}. Reports hide them already.
 	Substituted []string
 	// PostRender, if set, edits the objects. PostRenderers are the texts that say how.

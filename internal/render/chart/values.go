@@ -44,11 +44,8 @@ func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rele
 	options.Decrypted = true // the real chart gets the plain text of encrypted values
 
 	if def := r.Definition(); def != nil && rel.HasUnknownValues { // def is the HelmRelease or Application
-		options.Assumed = pathsOfTexts(options.Values, nil, model.ContainsVariable)
+		options.Assumed = pathsWithVariables(options.Values, nil)
 		assumeOpaqueValues(def, &options)
-	}
-	if rel.IsGuess != nil {
-		options.Assumed = append(options.Assumed, pathsOfTexts(options.Values, nil, rel.IsGuess)...)
 	}
 	return options, nil
 }
@@ -84,20 +81,20 @@ func isSOPSMetadata(v any) bool {
 // HiddenValue returns the placeholder for one unreadable value. fingerprint changes when the value does.
 func HiddenValue(fingerprint string) string { return helm.HiddenValue(manifest.Hash(fingerprint)) }
 
-// pathsOfTexts lists the paths of the texts that match.
-func pathsOfTexts(v any, path []string, matches func(string) bool) (paths [][]string) {
+// pathsWithVariables lists the paths of the values that hold a variable.
+func pathsWithVariables(v any, path []string) (paths [][]string) {
 	path = slices.Clip(path)
 	switch v := v.(type) {
 	case Values:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			paths = append(paths, pathsOfTexts(v[key], append(path, key), matches)...)
+			paths = append(paths, pathsWithVariables(v[key], append(path, key))...)
 		}
 	case []any:
 		for i, item := range v {
-			paths = append(paths, pathsOfTexts(item, append(path, strconv.Itoa(i)), matches)...)
+			paths = append(paths, pathsWithVariables(item, append(path, strconv.Itoa(i)))...)
 		}
 	case string:
-		if matches(v) {
+		if model.ContainsVariable(v) {
 			return [][]string{path}
 		}
 	}

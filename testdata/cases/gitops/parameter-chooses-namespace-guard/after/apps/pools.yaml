@@ -17,10 +17,10 @@ spec:
         path: 'charts/pools'
         helm:
           parameters:
-          - {name: tier, value: '{{metadata.labels.tier}}'}
+          - {name: name, value: '{{name}}'}
       destination:
         server: 'https://kubernetes.default.svc'
-        namespace: fleet
+        namespace: 'clusters-{{name}}'
       syncPolicy:
         automated:
           prune: true

@@ -1,9 +1,8 @@
-{{ if .Values.tier }}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata:
   name: {{ .Release.Name }}-web
-  namespace: {{ .Release.Namespace }}
+  namespace: clusters-{{ .Values.name }}
 spec:
   clusterName: {{ .Release.Name }}
   replicas: 6
@@ -17,5 +16,4 @@ spec:
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
         kind: AWSMachineTemplate
-        name: {{ .Release.Name }}-{{ .Values.tier }}
-{{ end }}
+        name: {{ .Release.Name }}-{{ .Values.size }}
