@@ -1,7 +1,9 @@
 package gaps
 
 import (
+	"bytes"
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -107,11 +109,11 @@ func (f *finder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.L
 	hasGuesses := slices.Contains(possible, kinds.Link{Kind: manifest.Namespace.Kind, Name: render.ComputedName})
 	for _, name := range namespacesAmong(possible) {
 		names = append(names, f.poolNamespaces().Matching(name)...)
-		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(name) && (f.onlyParameterSelects(u, name) || f.editsNamespaceCondition(u)) {
+		if name != kinds.AnyName && !hasGuesses && f.poolNamespaces().MayInclude(name) && (f.onlyParameterSelects(u, name) || f.editsNamespaceTemplate(u)) {
 			names = append(names, name)
 		}
 	}
-	if (hasGuesses || slices.Contains(namespacesAmong(possible), kinds.AnyName)) && f.editsNamespaceCondition(u) {
+	if (hasGuesses || slices.Contains(namespacesAmong(possible), kinds.AnyName)) && f.editsNamespaceTemplate(u) {
 		names = append(names, lists.Filter(renderedNamespaces(u), f.poolNamespaces().MayInclude)...)
 	}
 	if len(names) == 0 || f.compareAppSet(u).IsExact {
@@ -137,6 +139,22 @@ func (f *finder) onlyParameterSelects(u *target.Unit, namespace string) bool {
 func renderedNamespaces(appSet *target.Unit) []string {
 	return lists.FilterMap(lists.FlatMap(appSet.Gaps, render.PossibleObjects), func(o render.SourceObject) (string, bool) {
 		return o.NameGlob, manifest.IsNamespace(o.GroupKind())
+	})
+}
+
+var namespaceKindLine = regexp.MustCompile(`(?m)^kind: *["']?(Namespace|Project)\b`)
+
+// editsNamespaceTemplate reports whether the change edits a template of an ApplicationSet that has a Namespace. The
+// edit may be of a condition that a generator's parameter decides.
+func (f *finder) editsNamespaceTemplate(u *target.Unit) bool {
+	base, _ := f.revisionsOfAppSet(u)
+	return u == base && slices.ContainsFunc(u.InputFiles, func(name string) bool {
+		file, isChanged := f.change.Files[name]
+		if !isChanged {
+			return false
+		}
+		before, after := file.Texts()
+		return namespaceKindLine.Match(before) && bytes.Contains(slices.Concat(before, after), []byte("{{"))
 	})
 }
 

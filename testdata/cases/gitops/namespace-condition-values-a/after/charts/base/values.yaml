@@ -1,2 +1,0 @@
-excluded: us
-banner: hello

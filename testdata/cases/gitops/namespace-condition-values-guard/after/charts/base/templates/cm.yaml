@@ -1,5 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: banner, namespace: web}
-data:
-  text: {{ .Values.banner }}

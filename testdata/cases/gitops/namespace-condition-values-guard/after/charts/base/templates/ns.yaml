@@ -1,6 +1,0 @@
-{{ if ne .Values.region .Values.excluded }}
-apiVersion: v1
-kind: Namespace
-metadata:
-  name: east
-{{ end }}

@@ -1,2 +1,0 @@
-excluded: eu
-banner: hello
