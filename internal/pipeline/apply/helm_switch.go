@@ -134,7 +134,8 @@ func HelmSwitchGaps(u *target.Unit) []render.Gap {
 // HelmChangeNotes explains the edits of pools that another version of Helm causes, which no diff shows.
 func HelmChangeNotes(head []*target.Unit) []string {
 	names := lists.FilterMap(head, func(u *target.Unit) (string, bool) {
-		return u.String(), u.OtherSide != nil && render.IsSwitchedToHelm3(u.Unit) != render.IsSwitchedToHelm3(u.OtherSide.Unit)
+		hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster
+		return u.String(), hasRenderedBase && render.IsSwitchedToHelm3(u.Unit) != render.IsSwitchedToHelm3(u.OtherSide.Unit)
 	})
 	if len(names) == 0 {
 		return nil

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,16 +40,16 @@ func (s poolSet) inputsInWrapper(wrapper *model.Object) []string {
 	return lists.SortedUnique(s.inputsIn(wrapper.Find("spec"), ""))
 }
 
+// selectionKindLine finds a manifest in a raw template, which is not YAML. A lookup of that kind edits nothing.
+var selectionKindLine = regexp.MustCompile(`\bkind: *["']?(` +
+	strings.Join(lists.Map(kinds.ClusterSelectionKinds, func(gk model.GroupKind) string { return gk.Kind }), "|") + `)\b`)
+
 // inputsIn searches a part of a wrapper. mode has the settings with which the enclosing policies apply that part.
 func (s poolSet) inputsIn(v model.Value, mode string) []string {
 	for _, setting := range []string{"disabled", "remediationAction", "complianceType"} {
 		mode += v.Find(setting).Text()
 	}
-	// A raw template is not YAML, so only the kinds in it are known.
-	isInTemplate := func(gk model.GroupKind) bool {
-		return strings.Contains(v.Text(), gk.Group+"/") && strings.Contains(v.Text(), gk.Kind)
-	}
-	isRawInput := strings.Contains(v.Text(), "\n") && s.usesClusters() && slices.ContainsFunc(kinds.ClusterSelectionKinds, isInTemplate)
+	isRawInput := s.usesClusters() && selectionKindLine.MatchString(v.Text())
 	if isRawInput || v.Find("kind").Exists() && s.mayRead(model.NewObject(v.Node(), model.Origin{})) {
 		return []string{mode + manifest.Canonical(v)}
 	}
