@@ -84,7 +84,7 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 	if headUnit := baseUnit.OtherSide; headUnit != nil && !hasFilesOfHead {
 		return headUnit.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
 	}
-	key := baseUnit.Key() + baseUnit.ManagementClusterPath + baseUnit.ChangeDigest
+	key := oldDefinitionKey(baseUnit)
 	if u, known := c.oldDefinitionRenders[key]; known {
 		return u, nil
 	}
@@ -94,6 +94,10 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 	}
 	c.oldDefinitionRenders[key] = u
 	return u, err
+}
+
+func oldDefinitionKey(baseUnit *target.Unit) string {
+	return baseUnit.Key() + baseUnit.ManagementClusterPath + baseUnit.ChangeDigest
 }
 
 // renderDefinition renders the files of s with the definition and sources that a unit has in the base.

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -36,6 +37,7 @@ func (c *Change) findIntermediateStates(options apply.Options, singleCluster boo
 	order := apply.NewSyncOrder(c.Units.Base)
 	for _, head := range target.DeliveredUnits(c.Units.Head) {
 		unitStates, failed := renderUnitStates(order, head)
+		unitStates = append(unitStates, c.statesWithStoredDefinition(order, head)...)
 		unrendered = append(unrendered, failed...)
 		for _, unitState := range unitStates {
 			states = withUnitState(states, unitState)
@@ -55,6 +57,38 @@ func (c *Change) findIntermediateStates(options apply.Options, singleCluster boo
 		states[i].Change = inState
 	}
 	return states, unrendered
+}
+
+// statesWithStoredDefinition is renderUnitStates for a base that is a cluster or a dump. Such a base lacks the old files,
+// but it has the old spec, with which the controller may sync the new ones.
+func (c *Change) statesWithStoredDefinition(order apply.SyncOrder, head *target.Unit) []UnitState {
+	base := head.OtherSide
+	if base == nil || !base.FromCluster || apply.SyncsOnlyOnRequest(base) || !mayDeliverMachines(head) {
+		return nil
+	}
+	output := c.oldDefinitionRenders[oldDefinitionKey(base)]
+	if output == nil || !output.Rendered() || ignoresChartEdits(base, output) || sameObjects(output, head.Unit) {
+		return nil
+	}
+	states, _ := order.IntermediateStates(base) // Only the files and the spec differ, so there is at most one.
+	if len(states) == 0 || c.lacksStoredValues(output, head) {
+		return nil
+	}
+	distinct, _ := candidate{states[0], OtherOrder, output}.distinctStates(head) // No unit below a stored one has gaps in a state.
+	return distinct
+}
+
+// lacksStoredValues reports whether a stored spec was rendered with other ConfigMaps than the controller still has. The
+// change may edit one, or rename it, as kustomize does with a hash in the name.
+func (c *Change) lacksStoredValues(output *render.Unit, head *target.Unit) bool {
+	isLost := func(ref model.Reference) bool { return !slices.Contains(head.MissingValueSources(), ref) }
+	isEdited := func(o *render.Object) bool {
+		stored, wasRead := c.storedObjects().Get(o.GroupKind(), o.Namespace, o.Name)
+		return wasRead && o.GroupKind() == manifest.ConfigMap && slices.Contains(output.LookedUpObjects, o.Reference()) &&
+			!maps.Equal(manifest.DecodedData(stored), manifest.DecodedData(o.Object))
+	}
+	hasEdited := func(provider *render.Unit) bool { return slices.ContainsFunc(provider.Objects, isEdited) }
+	return slices.ContainsFunc(output.MissingValueSources(), isLost) || slices.ContainsFunc(head.Providers, hasEdited)
 }
 
 // withUnitState adds the state of a unit to the first IntermediateState that can take it, so that a commit which

@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: values-b, namespace: fleet}
+data:
+  values.yaml: "other: 1"

@@ -1,0 +1,2 @@
+size: small
+count: 3
