@@ -1,9 +1,11 @@
 package render
 
 import (
+	"bytes"
 	"errors"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -12,24 +14,52 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// MayHideValueReaders reports whether a unit lacks remote content that may have a HelmRelease or
-// Kustomization, and so may read any ConfigMap or Secret.
-//
-// Few charts have those, and without --fetch every add-on lacks its chart. So a chart counts only if its
-// download failed, or if its values suggest machines.
-func (u *Unit) MayHideValueReaders() bool {
-	return slices.ContainsFunc(u.Gaps, func(gap Gap) bool {
-		switch {
-		case u.NotApplied, gap.Excluded, gap.Extent != AnyObjects, gap.Cause != Unavailable:
-			return false
-		case u.Kind == string(discover.Submodule), errors.Is(gap.Err, errMissingSubmodule), gap.Kind.IsDownloadableEntry():
-			return true
-		case !fetch.IsUnavailable(gap.Err):
-			return false
-		}
-		isInHelmCharts := gap.kustomize.omitted && gap.Kind == OrdinaryGap
-		mayBeAddOn := u.installsChart() && gap.Kind != SourceUnread || isInHelmCharts && !slices.ContainsFunc(u.node.inputFiles, u.refersToValues)
-		return !mayBeAddOn || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
+// HiddenReaders says whether a unit lacks remote content that may have a HelmRelease or Kustomization, and so may
+// read any ConfigMap or Secret.
+type HiddenReaders int
+
+// The states, from the least to the most likely.
+const (
+	NoHiddenReaders HiddenReaders = iota
+	// UnlikelyReaders is for a chart that may be an add-on. Few charts have such readers, and without --fetch every
+	// add-on lacks its chart.
+	UnlikelyReaders
+	// LikelyReaders is for any other source, and for a chart whose download failed or whose values suggest machines.
+	LikelyReaders
+)
+
+// HiddenReaders judges all that the unit lacks.
+func (u *Unit) HiddenReaders() HiddenReaders {
+	return slices.Max(append(lists.Map(u.Gaps, u.readersIn), NoHiddenReaders))
+}
+
+func (u *Unit) readersIn(gap Gap) HiddenReaders {
+	switch {
+	case u.NotApplied, gap.Excluded, gap.Extent != AnyObjects, gap.Cause != Unavailable:
+		return NoHiddenReaders
+	case u.Kind == string(discover.Submodule), errors.Is(gap.Err, errMissingSubmodule), gap.Kind.IsDownloadableEntry():
+		return LikelyReaders
+	case !fetch.IsUnavailable(gap.Err):
+		return NoHiddenReaders
+	}
+	isInHelmCharts := gap.kustomize.omitted && gap.Kind == OrdinaryGap
+	mayBeAddOn := u.installsChart() && gap.Kind != SourceUnread || isInHelmCharts && !slices.ContainsFunc(u.node.inputFiles, u.refersToValues)
+	if mayBeAddOn && !errors.Is(gap.Err, fetch.ErrFailed) && !u.ValuesShowMachines() {
+		return UnlikelyReaders
+	}
+	return LikelyReaders
+}
+
+// replacementSource captures the name of the object from which a replacement of kustomize copies a value.
+var replacementSource = regexp.MustCompile(`\bsource:[^}]*?\bname: *["']?([\w.-]+)`)
+
+// HasReplacementFrom reports whether a replacement in the unit's files reads an object, whose name kustomize may have
+// given a prefix or suffix.
+func (u *Unit) HasReplacementFrom(o *model.Object) bool {
+	isObject := func(match [][]byte) bool { return strings.Contains(o.Name, string(match[1])) }
+	return u.node != nil && slices.ContainsFunc(u.node.inputFiles, func(file string) bool {
+		text, err := u.Graph().Tree.ReadFile(file)
+		return err == nil && bytes.Contains(text, []byte("fieldPath")) && slices.ContainsFunc(replacementSource.FindAllSubmatch(text, -1), isObject)
 	})
 }
 

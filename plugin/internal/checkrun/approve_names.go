@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -43,7 +44,7 @@ func (req *Request) namesForApprove(change *pipeline.Change, evaluation *evaluat
 		names = all
 	} else if hasOtherCause {
 		// Among many add-ons, name only the sources that may read an edited ConfigMap or Secret.
-		names = req.quotedUnitNames(lists.Filter(missing, func(g evaluate.Gap) bool { return g.Blocks() || g.Unit.MayHideValueReaders() }))
+		names = req.quotedUnitNames(lists.Filter(missing, func(g evaluate.Gap) bool { return g.Blocks() || g.Unit.HiddenReaders() == render.LikelyReaders }))
 	}
 
 	if len(names) == 0 || len(strings.Join(names, " ")) > maxNamesBytes {

@@ -20,14 +20,12 @@ func (r *relations) whyReaderMayBeHidden(c *objectChange) string {
 	if !r.mayHidePools || !c.isKnownChangeOfData(r.baseIsPlain) || manifest.IsApproval(o) {
 		return ""
 	}
-	candidates := lists.Filter(r.unitsWithHiddenReaders(), func(u *target.Unit) bool {
-		return r.readers().sharesCluster(u, o) && !isUnknownInPlaceOf(u, o)
-	})
-	if len(candidates) == 0 || r.readers().isReadByWorkload(o) {
-		return ""
+	candidates := r.possibleReadersOf(o, render.LikelyReaders)
+	if len(candidates) == 0 {
+		return r.whyAddOnMayRead(c)
 	}
 	if render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
-		return "its keys suggest machines, and its reader may be in " + candidates[0].String() + ", which was not rendered"
+		return describeMachineKeys(candidates[0])
 	}
 
 	i := slices.IndexFunc(candidates, func(u *target.Unit) bool {
@@ -37,6 +35,35 @@ func (r *relations) whyReaderMayBeHidden(c *objectChange) string {
 		return ""
 	}
 	return "it may hold variables or values for the objects of " + candidates[i].String() + ", which was not rendered"
+}
+
+// whyAddOnMayRead is whyReaderMayBeHidden for the charts that may be add-ons. They count only for an object whose keys
+// suggest machines, and that nothing visible reads.
+func (r *relations) whyAddOnMayRead(c *objectChange) string {
+	charts := r.unitsByHiddenReaders()[render.UnlikelyReaders]
+	if len(charts) == 0 || c.mayEqualStored() || !render.EditsMachineValues(charts[0].Graph().Parse, c.old, c.new) {
+		return ""
+	}
+	charts = r.possibleReadersOf(c.object(), render.UnlikelyReaders)
+	if len(charts) == 0 || r.readers().isReadByRendering(c.object()) {
+		return ""
+	}
+	return describeMachineKeys(charts[0])
+}
+
+func describeMachineKeys(reader *target.Unit) string {
+	return "its keys suggest machines, and its reader may be in " + reader.String() + ", which was not rendered"
+}
+
+// possibleReadersOf lists the units that may hide a reader of an object. It is empty for an object of a workload.
+func (r *relations) possibleReadersOf(o *model.Object, likelihood render.HiddenReaders) []*target.Unit {
+	units := lists.Filter(r.unitsByHiddenReaders()[likelihood], func(u *target.Unit) bool {
+		return r.readers().sharesCluster(u, o) && !isUnknownInPlaceOf(u, o)
+	})
+	if len(units) == 0 || r.readers().isReadByWorkload(o) {
+		return nil
+	}
+	return units
 }
 
 // isUnknownInPlaceOf reports whether a unit names an object, and what it lacks changes. The unit then needs the approval.
@@ -81,5 +108,12 @@ func (c *objectChange) isKnownChangeOfData(baseIsPlain bool) bool {
 	return c.base == completeBase && !baseIsPlain && !generatedName.MatchString(ref.Name)
 }
 
-// mayHideReaders is false for a new or removed unit, which fails the gate itself.
-func mayHideReaders(u *target.Unit) bool { return u.InBothRevisions() && u.MayHideValueReaders() }
+// groupByHiddenReaders leaves out new and removed units, which fail the gate themselves.
+func groupByHiddenReaders(units []*target.Unit) map[render.HiddenReaders][]*target.Unit {
+	groups := map[render.HiddenReaders][]*target.Unit{}
+	for _, u := range lists.Filter(units, (*target.Unit).InBothRevisions) {
+		likelihood := u.HiddenReaders()
+		groups[likelihood] = append(groups[likelihood], u)
+	}
+	return groups
+}

@@ -23,10 +23,10 @@ type relations struct {
 	nodeContent map[model.Reference]bool
 	// mayHidePools is true if something that could not be rendered may contain pools.
 	mayHidePools bool
-	// readers has the units of both revisions, and unitsWithHiddenReaders are those among them whose missing
+	// readers has the units of both revisions, and unitsByHiddenReaders groups them by whether their missing
 	// sources may read any ConfigMap or Secret.
 	readers                      func() *readerIndex
-	unitsWithHiddenReaders       func() []*target.Unit
+	unitsByHiddenReaders         func() map[render.HiddenReaders][]*target.Unit
 	missingInHead, missingInBase func() []missingValues
 	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
 	unitKeys map[string]bool
@@ -76,7 +76,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 	}
 
 	r.readers = sync.OnceValue(func() *readerIndex { return indexReaders(units) })
-	r.unitsWithHiddenReaders = sync.OnceValue(func() []*target.Unit { return lists.Filter(units, mayHideReaders) })
+	r.unitsByHiddenReaders = sync.OnceValue(func() map[render.HiddenReaders][]*target.Unit { return groupByHiddenReaders(units) })
 	r.missingInHead = sync.OnceValue(func() []missingValues { return findMissingValues(change.Units.Head) })
 	r.missingInBase = sync.OnceValue(func() []missingValues { return findMissingValues(change.Units.Base) })
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })

@@ -59,3 +59,8 @@ func (x *readerIndex) isReadAsValues(o *model.Object) bool {
 		return x.sharesCluster(u, o) || u.ParentUnit != nil && x.sharesCluster(u.ParentUnit, o)
 	})
 }
+
+// isReadByRendering reports whether an object gives values or variables to a unit, or is the source of a replacement.
+func (x *readerIndex) isReadByRendering(o *model.Object) bool {
+	return x.isReadAsValues(o) || slices.ContainsFunc(x.deliverers[o.Reference()], func(u *target.Unit) bool { return u.HasReplacementFrom(o) })
+}
