@@ -43,16 +43,11 @@ type Classifier struct {
 	desired  []*model.Object
 	// required is what pools and Clusters refer to.
 	required *kinds.Required
-	// hasApplicationSet is true if a desired ApplicationSet may depend on a Placement or the like.
-	hasApplicationSet bool
 }
 
 // NewClassifier takes the objects after the change, and any further pools and Clusters that exist.
 func NewClassifier(settings Settings, desired, existing []*model.Object) *Classifier {
-	return &Classifier{
-		settings: settings, desired: desired, required: kinds.NewRequired(slices.Concat(existing, desired)),
-		hasApplicationSet: slices.ContainsFunc(desired, func(o *model.Object) bool { return o.GroupKind() == manifest.ApplicationSet }),
-	}
+	return &Classifier{settings: settings, desired: desired, required: kinds.NewRequired(slices.Concat(existing, desired))}
 }
 
 // OfName classifies an entry of an inventory.
@@ -60,7 +55,7 @@ func (c *Classifier) OfName(ref model.Reference) Relevance {
 	switch gk := ref.GroupKind; {
 	case gk == manifest.Secret && IsNodeContent(c.desired, ref):
 		return Undecided // Losing an SSH key deletes no machine, and an annotation may protect the Secret.
-	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref), c.hasApplicationSet && kinds.SelectsClusters(gk):
+	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref):
 		return Relevant
 	case gk == manifest.ConfigMap, gk == manifest.ClusterClass, kinds.MakesSecret(gk):
 		return Undecided

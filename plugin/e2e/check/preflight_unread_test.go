@@ -22,8 +22,6 @@ import (
 var unshippedKinds = []fakekube.Kind{
 	{Group: "work.open-cluster-management.io", Version: "v1", Resource: "manifestworks", Kind: "ManifestWork"},
 	{Group: "platform.example.com", Version: "v1", Resource: "workergroups", Kind: "WorkerGroup"},
-	{Group: "cluster.open-cluster-management.io", Version: "v1beta1", Resource: "placements", Kind: "Placement"},
-	{Group: "cluster.open-cluster-management.io", Version: "v1beta1", Resource: "managedclusters", Kind: "ManagedCluster"},
 }
 
 func storeUnshipped(t *testing.T, cluster *fakekube.Server, stored string, mayRead bool) {
@@ -116,10 +114,20 @@ func TestAJobBlocksTheRemovalOfAnInstallerThatItCannotRead(t *testing.T) {
 	}
 
 	blocked := run(false)
+	t.Log(blocked.Stdout) //SCRATCH
 	require.Equal(t, program.ExitFindings, blocked.Code, blocked)
 	assert.Contains(t, blocked.Stdout, "may include pools")
 	for name, got := range map[string]program.Result{"kept": run(false, addOn), "readable": run(true), "approved": run(false, approvalAskedFor(t, blocked.Stdout))} {
 		assert.Zero(t, got.Code, "%s: %v", name, got)
+	}
+}
+
+func TestAJobPrunesAnOrdinaryAddOn(t *testing.T) {
+	for _, id := range []string{"prod_web_apps_Deployment", "prod_web__ConfigMap", "prod_web__Secret", "prod_web_platform.example.com_WorkerGroup"} {
+		scene := newHookScene(t, hookPool)
+		storeUnshipped(t, scene.cluster, withInventory(id), false)
+		got := scene.run(t, "flux", "applied", "--require-approval")
+		assert.Zero(t, got.Code, "%s: %v", id, got)
 	}
 }
 
@@ -132,87 +140,21 @@ func TestAJobGetsTheMachineKinds(t *testing.T) {
 	edited := strings.Replace(stored, "os-a", "os-b", 1)
 	for name, c := range map[string]struct {
 		tool, next, flag string
-		mayRead          bool
 		code             int
 		says             string
 	}{
-		"from the revision":        {"flux", edited + settings, "--require-approval", true, program.ExitFindings, "WorkerGroup"},
-		"from its flag":            {"argocd", edited, flag, true, program.ExitFindings, "WorkerGroup"},
-		"the revision drops them":  {"flux", edited + "-- .rollout-pin.yaml --\nmachineKinds: []\n", flag, true, program.ExitFindings, "WorkerGroup"},
-		"unchanged":                {"flux", stored + settings, "--require-approval", true, program.ExitOK, "PASSED"},
-		"unchanged and unreadable": {"flux", stored + settings, "--require-approval", false, program.ExitOK, "which the Job's role cannot read"},
+		"edited under Flux":       {"flux", edited + settings, flag, program.ExitFindings, "WorkerGroup"},
+		"edited under Argo CD":    {"argocd", edited, flag, program.ExitFindings, "WorkerGroup"},
+		"the revision drops them": {"flux", edited + "-- .rollout-pin.yaml --\nmachineKinds: []\n", flag, program.ExitFindings, "WorkerGroup"},
+		"unchanged":               {"flux", stored + settings, flag, program.ExitOK, "PASSED"},
+		"an older Job":            {"flux", stored + settings, "--require-approval", program.ExitOK, "the Job lacks WorkerGroup.platform.example.com"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scene := newHookScene(t, hookPool, c.next)
-			storeUnshipped(t, scene.cluster, stored, c.mayRead)
+			storeUnshipped(t, scene.cluster, stored, c.flag == flag)
 			got := scene.run(t, c.tool, "pools", c.flag)
 			assert.Equal(t, c.code, got.Code, got)
 			assert.Contains(t, got.Stdout, c.says)
-		})
-	}
-}
-
-const (
-	setOfClusters = `apiVersion: argoproj.io/v1alpha1
-kind: ApplicationSet
-metadata: {name: pools, namespace: argocd}
-spec:
-  generators: [{clusters: {}}]
-  template:
-    metadata: {name: '{{name}}-pools'}
-    spec:
-      project: default
-      source: {repoURL: https://git.example.com/fleet.git, targetRevision: main, path: workers}
-      destination: {server: '{{server}}', namespace: prod}
-`
-	placementOfSet = `apiVersion: cluster.open-cluster-management.io/v1beta1
-kind: Placement
-metadata: {name: hubs, namespace: argocd}
-spec: {clusterSets: [eu, us]}
-`
-	taintedCluster = `apiVersion: cluster.open-cluster-management.io/v1beta1
-kind: ManagedCluster
-metadata: {name: east, labels: {cloud: auto-detect}}
-spec: {taints: [{key: gpu, effect: NoSelect}]}
-`
-)
-
-func TestAPlacementIsComparedWithTheCluster(t *testing.T) {
-	edited := strings.Replace(placementOfSet, "eu, us", "eu", 1)
-	for name, c := range map[string]struct {
-		placement        string
-		mayRead, blocked bool
-	}{
-		"edited":                   {edited, true, true},
-		"removed":                  {"", true, true},
-		"removed and unreadable":   {"", false, true},
-		"unchanged":                {placementOfSet, true, false},
-		"unchanged and unreadable": {placementOfSet, false, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			owner := withInventory("argocd_hubs_cluster.open-cluster-management.io_Placement")
-			definition, _, _ := strings.Cut(owner, "status:")
-			enterHistory(t, chartWith("workers", hookPool).and(edits{
-				"flux/pools.yaml": definition, "pools/set.yaml": setOfClusters, "pools/placement.yaml": c.placement, "pools/east.yaml": taintedCluster,
-			}))
-			scene := newHookScene(t, hookPool)
-			scene.cluster.Kinds = append(scene.cluster.Kinds, fakekube.Kind{Group: "argoproj.io", Version: "v1alpha1", Resource: "applicationsets", Kind: "ApplicationSet"})
-			stored := []string{owner, setOfClusters, placementOfSet, strings.Replace(taintedCluster, "auto-detect", "Amazon", 1)}
-			storeUnshipped(t, scene.cluster, strings.Join(stored, "---\n"), c.mayRead)
-			run := func(args ...string) program.Result {
-				return program.RunLive(t, scene.kubeconfig, append(args, "-f", ".", "--base", "live")...)
-			}
-
-			// Without its cluster Secrets, the set itself needs an approval against any cluster.
-			require.Zero(t, run("approve", "ApplicationSet/argocd/pools", "--reason", "reviewed").Code)
-			got := run("check", "--require-approval")
-			if c.blocked {
-				require.Equal(t, program.ExitFindings, got.Code, got)
-				assert.Contains(t, got.Stdout, "Placement argocd/hubs")
-				require.Zero(t, run("approve", "Placement/argocd/hubs", "--reason", "reviewed").Code)
-				got = run("check", "--require-approval")
-			}
-			assert.Zero(t, got.Code, got)
 		})
 	}
 }

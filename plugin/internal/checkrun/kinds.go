@@ -43,19 +43,10 @@ func (r reader) readsKind(gk model.GroupKind) bool {
 		return true
 	case r.hasPipe && kinds.MayBePart(gk): // a pool might refer to it, and a pipe cannot be read again
 		return true
-	case kinds.SelectsClusters(gk) && (r.hasPipe || r.comparesWithCluster()): // an ApplicationSet might depend on it
+	case r.hasPipe && kinds.SelectsClusters(gk): // an ApplicationSet might depend on it
 		return true
 	}
 	return ReadsKind(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
-}
-
-// comparesWithCluster reports whether the base is a cluster, against which an object that is not read looks pruned.
-func (r reader) comparesWithCluster() bool {
-	switch r.Source.(type) {
-	case Cluster, *Sync:
-		return true
-	}
-	return false
 }
 
 // machineKinds returns the extra kinds that can affect machines, by the settings or by a reference.

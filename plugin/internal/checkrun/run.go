@@ -101,6 +101,11 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 
+	// A preflight gets the revision's settings only with its files.
+	if compared.syncSettings != nil {
+		req.Policy = req.Policy.tightenedBy(compared.syncSettings)
+	}
+
 	// Decide whether each pool rolls, and check that against the limits of the policy.
 	compared, evaluation, err := inputReader.evaluateTryingUnrelated(ctx, compared)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -23,6 +24,8 @@ type Source interface {
 type comparison struct {
 	change    *pipeline.Change
 	approvals Approvals
+	// syncSettings is NextSync.Settings.
+	syncSettings *config.Loaded
 	// missingInput fails the check.
 	missingInput []model.Problem
 	// emptyInputNotes are about named inputs that had no object. They do not fail the check.

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -31,6 +30,8 @@ type NextSync struct {
 	Files *revision.Tree
 	// Settings are those of the revision, or nil if the controller does not provide them. They can only tighten the gate.
 	Settings *config.Loaded
+	// NotEvaluated names what the revision's settings have, and the Job lacks.
+	NotEvaluated []model.NotEvaluated
 }
 
 // Sync is the Source for a preflight hook, a Job that runs before Flux or Argo CD syncs. It compares what is
@@ -60,26 +61,12 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	if s.next, err = s.Controller.Next(ctx, hooks.NewReader(cluster), rendering.options.Parse); err != nil {
 		return nil, err
 	}
-	if settings := s.next.Settings; settings != nil && len(settings.MachineKinds) > 0 { // The parser must keep those kinds.
-		widened := r
-		widened.referencedKinds = lists.Map(settings.MachineKinds, kinds.ParseKind)
-		if rendering, err = widened.newRenderer(ctx, r.Cluster); err != nil {
-			return nil, err
-		}
-	}
 	plan, err := s.next.Plan(rendering.options, r.trustURL)
 	if err != nil {
 		return nil, err
 	}
 	s.plan = plan
 	s.recordSecret = rendering.options.Conceal
-
-	var ofSettings []model.NotEvaluated
-	if s.next.Settings != nil { // The later steps of the run share the request, and so get the new policy too.
-		if r.Policy, ofSettings, err = r.Policy.tightenedBy(ctx, s.next.Settings, plan, cluster); err != nil {
-			return nil, err
-		}
-	}
 
 	var ofCluster []model.NotEvaluated
 	var unreadWrappers []model.Reference
@@ -98,8 +85,9 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	c := &comparison{
 		change:         change,
 		approvals:      approvals,
+		syncSettings:   s.next.Settings,
 		downloads:      rendering.downloads,
-		notEvaluated:   slices.Concat(ofCluster, plan.NotEvaluated, ofSettings),
+		notEvaluated:   slices.Concat(ofCluster, plan.NotEvaluated, s.next.NotEvaluated),
 		unexamined:     unexamined,
 		unreadWrappers: unreadWrappers,
 		rereading:      readOnce, // the hook's RBAC role permits no second read with more kinds

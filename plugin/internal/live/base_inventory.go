@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -57,39 +56,8 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 	// Prefer the objects from Base, which has read them in the manifests' API version.
 	live.Snapshot = WithAbsent(live.Snapshot, pruning.gitOpsObjects, pruning.pruned.Objects, pruning.pruned.OnlyNamed)
 	live.Missing, live.Unexamined = pruning.forbiddenReads, pruning.pruned.Unexamined
-	if live, err = conn.withClusterSelection(ctx, live, desired); err != nil {
-		return State{}, err
-	}
 	live.UneditedInputs, err = conn.uneditedInputs(ctx, desired, inManifests)
 	return live, err
-}
-
-// withClusterSelection adds the live Placements and the like, whose edit may take clusters from an ApplicationSet.
-// Our roles cannot read those kinds, so a refusal only gives a note.
-func (conn *Connection) withClusterSelection(ctx context.Context, live State, desired *model.Snapshot) (State, error) {
-	refs := lists.Map(desired.Every(kinds.ClusterSelectionKinds...), (*model.Object).Reference)
-	if len(refs) == 0 || len(desired.List(manifest.ApplicationSet, "")) == 0 {
-		return live, nil
-	}
-	c, err := conn.Open()
-	if err != nil {
-		return State{}, err
-	}
-	c.Versions = apiVersionsOf(desired)
-	reading, err := c.FollowAll(ctx, refs, "")
-	if err != nil {
-		return State{}, err
-	}
-	found := reading.Snapshot()
-	live.Snapshot = WithAbsent(live.Snapshot, found.All())
-	for _, refused := range found.Problems() {
-		live.NotEvaluated = append(live.NotEvaluated, model.NotEvaluated{
-			ID:      evidence.OptionalRead,
-			Because: "the role cannot read any " + refused.Kind.Kind + ", whose edit may take clusters from an ApplicationSet",
-			How:     access.Advice(refused.Refusal),
-		})
-	}
-	return live, nil
 }
 
 // uneditedInputs compares the values and OCI sources of HelmReleases with the cluster. It reads only those of

@@ -22,8 +22,6 @@ var mayBeRefused = Rule{Meta: model.Meta{
 		out.Report(f)
 	}
 
-	reportImmutableBeforeV1Beta2(change, out)
-
 	for t := range change.Topologies() {
 		for p := range t.Pools() {
 			if p.Rolls == compare.Refused {

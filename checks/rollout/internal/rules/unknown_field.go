@@ -16,8 +16,7 @@ var unknownField = Rule{Meta: model.Meta{
 	Title: "A Cluster API object has an unknown field",
 	Why: "With strict field validation (kubectl's default) or server-side apply, the API server refuses an object with an unknown field. Otherwise, it silently drops the field. " +
 		"A newer release of Cluster API may have the field, so the report gives the field's effect on machines as unknown. " +
-		"If the input shows that you run a newer minor version of Cluster API than this plugin knows, the rule reports only names that look like a typo. " +
-		"If it shows an older release, the rule also reports `taints` where that release lacks them.",
+		"If the input shows that you run a newer minor version of Cluster API than this plugin knows, the rule reports only names that look like a typo.",
 	Fix:    "Correct the field's name or indentation. If your release of Cluster API has the field, suppress this rule.",
 	Source: "the types of Cluster API " + compare.ClusterAPI + "; Kubernetes: field validation",
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "  replicas: 4", "  replica: 5", 1)}, []string{sample.Workers{}.YAML()}),
@@ -33,7 +32,6 @@ var unknownField = Rule{Meta: model.Meta{
 			continue
 		}
 
-		reportUnknownTaints(change, o, out)
 		for _, v := range addedUnknownFields(change, o, fieldNames) {
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ". Unless you run a newer release that has the field, the API server would refuse the object or drop the field"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/types"
@@ -90,7 +91,8 @@ func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, pars
 	plan := func(options pipeline.Options, trust func(string)) (*hooks.Plan, error) {
 		return next.Plan(ctx, options.Renderer(), trust)
 	}
-	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files, Settings: revisionSettings}, nil
+	missing := missingKindNotes(revisionSettings.MachineKinds, slices.Concat(o.Loaded.MachineKinds, o.machineKinds))
+	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files, Settings: revisionSettings, NotEvaluated: missing}, nil
 }
 
 // settingsOf parses the artifact's settings. Only approvalsDir and stricter limits take effect, or a commit could

@@ -9,7 +9,6 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/distribution/reference"
@@ -58,8 +57,8 @@ repository. It changes nothing in the cluster.
 The Job runs in the namespace of the Kustomization or Application that it checks, unless you pass
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
 10". The Job also gets your settings maxMachines, maxMinorSkew, gateScaleDown, profile,
-featureGates and machineKinds as flags, and may read the API groups of those kinds. The command warns
-of other settings that the Job will lack.`,
+featureGates and machineKinds as flags, and may read those kinds. The command warns of other
+settings that the Job will lack.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
@@ -117,8 +116,13 @@ func (o *preflightInitOptions) completeJob(ctx context.Context, job *cobra.Comma
 	}
 	limits, warnings := settingsForJob(loaded, job.Flags(), func() bool { return o.hook.Flux != nil && mayNeedDownloads(o.renderedClone(ctx)) })
 	o.hook.Args = append(o.hook.Args, limits...)
-	givenKinds, _ := job.Flags().GetStringSlice("machine-kinds") // Both Jobs have that flag.
-	o.apiGroups = append(o.apiGroups, groupsOfMachineKinds(slices.Concat(loaded.MachineKinds, givenKinds))...)
+	machineKinds := loaded.MachineKinds
+	if job.Flags().Changed("machine-kinds") {
+		machineKinds, _ = job.Flags().GetStringSlice("machine-kinds") // Both Jobs have that flag.
+	}
+	if o.hook.MachineKinds, err = parseMachineKinds(machineKinds); err != nil {
+		return err
+	}
 	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
 	}
@@ -150,8 +154,7 @@ func (o *preflightInitOptions) parseCommonFlags() error {
 	}
 	hook.Providers = map[string][]string{}
 	for _, group := range o.apiGroups {
-		// Refuse groups without a dot, which are built in. The core group would expose Secrets.
-		if !strings.Contains(group, ".") || len(validation.IsDNS1123Subdomain(group)) > 0 {
+		if !isCustomGroup(group) {
 			return fmt.Errorf("--api-group %q: name a provider's group, such as vmware.infrastructure.cluster.x-k8s.io", group)
 		}
 		hook.Providers[group] = []string{"*"}
@@ -167,6 +170,11 @@ func (o *preflightInitOptions) parseCommonFlags() error {
 	}
 	hook.Dir = dir
 	return nil
+}
+
+// isCustomGroup refuses groups without a dot, which are built in. The core group would expose Secrets.
+func isCustomGroup(group string) bool {
+	return strings.Contains(group, ".") && len(validation.IsDNS1123Subdomain(group)) == 0
 }
 
 // validateNames checks object names. It accepts "", which means that the flag was not given.

@@ -7,9 +7,10 @@ import (
 	"strings"
 
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
@@ -47,7 +48,10 @@ var needlessSettings = []string{
 	"checks", "emit", "stamp", "prune", "renderPin",
 }
 
-const mountAdvice = "mount a settings file into the pod, and pass -- --config PATH to preflight init"
+const (
+	mountAdvice      = "mount a settings file into the pod, and pass -- --config PATH to preflight init"
+	regenerateAdvice = "repeat preflight init with --overwrite, and push the new Job and its role"
+)
 
 // settingsForJob returns the arguments that give the Job the limits of the settings, and a warning for each
 // other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
@@ -75,6 +79,14 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 	return args, warnings
 }
 
+// missingKindNotes names the machineKinds of a revision that the Job lacks, and that its role may not read.
+func missingKindNotes(ofRevision, ofJob []string) []model.NotEvaluated {
+	return lists.FilterMap(ofRevision, func(kind string) (model.NotEvaluated, bool) {
+		because := "the Job lacks " + kind + " of the setting machineKinds"
+		return model.NotEvaluated{ID: evidence.PreflightSettings, Because: because, How: regenerateAdvice}, !slices.Contains(ofJob, kind)
+	})
+}
+
 // customKindNotes is for a Job that cannot see the revision's settings, whose machineKinds may list these kinds.
 func customKindNotes(customKinds []string) []model.NotEvaluated {
 	if len(customKinds) == 0 {
@@ -84,15 +96,21 @@ func customKindNotes(customKinds []string) []model.NotEvaluated {
 	return []model.NotEvaluated{{
 		ID:      evidence.CustomKinds,
 		Because: "the Job lacks the setting machineKinds, so it does not know whether machines are created from " + lists.JoinAtMost(customKinds, maxListed),
-		How:     "if your settings list such a kind, repeat preflight init with --overwrite, and push the new Job and its role",
+		How:     "if your settings list such a kind, " + regenerateAdvice,
 	}}
 }
 
-// groupsOfMachineKinds returns the API groups that the Job must read to compare the objects of these kinds. It leaves
-// out those without a dot, which are built in.
-func groupsOfMachineKinds(names []string) []string {
-	return lists.FilterMap(names, func(name string) (string, bool) {
-		group := kinds.ParseKind(name).Group
-		return group, strings.Contains(group, ".") && !kinds.IsMachineAPIGroup(group)
-	})
+// parseMachineKinds accepts only the full names of custom resources, because the Job's role must read them. It may
+// read no built-in kind, and no kind such as ManifestWork, which may embed Secrets.
+func parseMachineKinds(names []string) ([]model.GroupKind, error) {
+	var parsed []model.GroupKind
+	for _, name := range names {
+		kind, group, _ := strings.Cut(name, ".")
+		gk := model.GroupKind{Group: group, Kind: kind}
+		if len(validation.IsDNS1035Label(strings.ToLower(kind))) > 0 || !isCustomGroup(group) || manifest.IsWrapper(gk) {
+			return nil, fmt.Errorf("machineKinds %q: name a custom resource of your own as Kind.group, or give the Job other kinds with -- --machine-kinds", name)
+		}
+		parsed = append(parsed, gk)
+	}
+	return parsed, nil
 }

@@ -27,42 +27,33 @@ import (
 
 // poolSet is an ApplicationSet of the base that may deliver pools, and that the change keeps.
 type poolSet struct {
-	// unit is from the base, unless that is a cluster or a dump. next is from the head.
-	unit, next *target.Unit
+	unit *target.Unit
 	// hasDecisionGenerator is for a Cluster Decision Resource generator, and hasClusterGenerator for a Cluster generator.
 	hasDecisionGenerator, hasClusterGenerator bool
 }
 
 func findPoolSets(change *pipeline.Change) (sets []poolSet) {
-	units := change.Units.Base
-	if change.BaseIsPlain() { // A cluster or dump does not show what a set delivers, so those of the input stand in.
-		units = change.Units.Head
+	if change.BaseIsPlain() {
+		return nil
 	}
-	for _, u := range units {
-		next := u
-		if !change.BaseIsPlain() {
-			next = u.HeadVersion()
-		}
-		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && next != nil
+	for _, u := range change.Units.Base {
+		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && u.InBothRevisions()
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
-			sets = append(sets, newPoolSet(u, next))
+			sets = append(sets, newPoolSet(u))
 		}
 	}
 	return sets
 }
 
-func newPoolSet(u, next *target.Unit) poolSet {
+func newPoolSet(u *target.Unit) poolSet {
 	has := func(generator string) bool { return len(argocd.Generators(u.Definition.Find("spec"), generator)) > 0 }
-	return poolSet{
-		unit: u, next: next,
-		hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters"),
-	}
+	return poolSet{unit: u, hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters")}
 }
 
 // title names the set in a message. It includes the file, since several management clusters may have a set of this
 // name.
 func (s poolSet) title() string {
-	return s.unit.String() + " (" + s.next.Position().File + ")"
+	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
 }
 
 func (s poolSet) usesClusters() bool { return s.hasDecisionGenerator || s.hasClusterGenerator }
@@ -77,8 +68,7 @@ func skippedSelectionKinds(change *pipeline.Change) []model.GroupKind {
 
 // clusterSelectionHazard says how a change may take clusters from one of the sets, or returns "".
 func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
-	baseIsPlain := len(sets) > 0 && sets[0].unit == sets[0].next
-	if c.action == kept || c.mayEqualStored() || c.mayBeMissingFromBase(baseIsPlain) {
+	if c.action == kept {
 		return ""
 	}
 	endangered := lists.Filter(sets, func(set poolSet) bool {
@@ -92,7 +82,7 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 }
 
 func (s poolSet) mayLosePools() bool {
-	return !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.next)
+	return !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
 }
 
 // isEndangeredByWrapper judges the change of a Policy or the like. What it adds may overwrite an object that exists.
@@ -129,8 +119,7 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 func editedSelectionLabels(c *objectChange) []string {
 	return lists.FilterMap(c.fields, func(f field) (string, bool) {
 		key, isLabel := f.labelKey()
-		isFilledInByHub := c.base == clusterBase && f.new.Text() == "auto-detect"
-		return key, isLabel && !isFilledInByHub && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
+		return key, isLabel && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
 	})
 }
 

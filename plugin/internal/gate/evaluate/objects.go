@@ -96,7 +96,7 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 	if object == nil || !isFurther(mgmt, o) && !mgmt.Scope.Reports(object) {
 		return nil
 	}
-	if c := takenNameChange(o, relations.poolSets); c != nil && o.Of == nil && !relations.baseIsPlain { // There, it may only look new.
+	if c := takenNameChange(o, relations.poolSets); c != nil && o.Of == nil {
 		return c
 	}
 	if !o.Changes() {

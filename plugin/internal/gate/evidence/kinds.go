@@ -390,7 +390,7 @@ var kinds = []Kind{
 	},
 	{
 		ID:       PreflightSettings,
-		Title:    "The setting machineKinds lists a kind that the preflight Job cannot read",
+		Title:    "The setting machineKinds lists a kind that the preflight Job lacks",
 		Fix:      "Repeat `preflight init` with --overwrite, and push the new Job and its role.",
 		Optional: true,
 	},

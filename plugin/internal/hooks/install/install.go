@@ -43,6 +43,8 @@ type Hook struct {
 	Args []string
 	// Providers lists, by API group, further resources that the Job may get.
 	Providers map[string][]string
+	// MachineKinds are the custom resources of the setting machineKinds, which the Job may get too.
+	MachineKinds []model.GroupKind
 	// Ports are further TCP ports that the Job may connect to, on any host.
 	Ports   []int
 	Servers []Server

@@ -3,7 +3,9 @@ package install
 import (
 	"maps"
 	"slices"
+	"strings"
 
+	"github.com/gobuffalo/flect"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/yaml"
 
@@ -46,7 +48,12 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 			wellknown.FluxSourceGroup:    {"gitrepositories", "ocirepositories", "buckets", "externalartifacts", "helmrepositories", "helmcharts"},
 		}
 	}
-	for group, resources := range h.Providers {
+	further := map[string][]string{}
+	maps.Copy(further, h.Providers)
+	for _, gk := range h.MachineKinds { // Kubebuilder derives the name of a resource in this way.
+		further[gk.Group] = slices.Concat(further[gk.Group], []string{flect.Pluralize(strings.ToLower(gk.Kind))})
+	}
+	for group, resources := range further {
 		if !slices.ContainsFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return allowsGetOnGroup(rule, group) }) {
 			gettableByGroup[group] = append(gettableByGroup[group], resources...)
 		}
