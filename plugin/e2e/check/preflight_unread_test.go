@@ -114,7 +114,6 @@ func TestAJobBlocksTheRemovalOfAnInstallerThatItCannotRead(t *testing.T) {
 	}
 
 	blocked := run(false)
-	t.Log(blocked.Stdout) //SCRATCH
 	require.Equal(t, program.ExitFindings, blocked.Code, blocked)
 	assert.Contains(t, blocked.Stdout, "may include pools")
 	for name, got := range map[string]program.Result{"kept": run(false, addOn), "readable": run(true), "approved": run(false, approvalAskedFor(t, blocked.Stdout))} {

@@ -1,6 +1,7 @@
 package livetest
 
 import (
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -48,7 +49,13 @@ func TestAdviceOfPreflightsWorks(t *testing.T) {
 			if path == viaArgoCD {
 				target, ofTest = []string{"argocd", "--application", "clusters"}, append(ofTest, server.argoFlags...)
 			}
-			flags := []string{"--image", "rollout-pin:1", "--offline", "--overwrite", "--", "--max-machines", printedLimit.FindStringSubmatch(log)[1]}
+			limit := printedLimit.FindStringSubmatch(log)[1]
+			if path == viaFlux {
+				require.Contains(t, log, "needs both the flag and the setting")
+				raised := strings.Replace(fixture.Read(t, ".rollout-pin.yaml"), "maxMachines: 2", "maxMachines: "+limit, 1)
+				require.NoError(t, os.WriteFile(".rollout-pin.yaml", []byte(raised), 0o600))
+			}
+			flags := []string{"--image", "rollout-pin:1", "--offline", "--overwrite", "--", "--max-machines", limit}
 			commit.commands[path] = append(generatedJobArgs(t, slices.Concat(target, flags)), ofTest...)
 			commit.push(t, path, 0)
 		})

@@ -49,7 +49,7 @@ func (s Summary) String() string {
 		fmt.Fprintf(&out, "  %s\n", strings.Join(s.AcceptCommands[:min(len(s.AcceptCommands), maxListedItems)], "\n  "))
 	}
 	if s.MayNeedFlags {
-		out.WriteString("To give this Job a flag that the report advises, repeat `preflight init` with `--overwrite -- FLAG`, and push the new Job.\n")
+		out.WriteString("To give this Job a flag that the report advises, repeat `preflight init` with `--overwrite -- FLAG`, and push the new Job. Under Flux, a higher limit needs both the flag and the setting.\n")
 	}
 	if s.IdleReleases > 0 {
 		fmt.Fprintf(&out, "HelmReleases that were not checked, because this sync does not upgrade them: %d\n", s.IdleReleases)
