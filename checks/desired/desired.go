@@ -1,7 +1,5 @@
 // Package desired prepares manifests to be stored where they are checked later, such as for a sync
 // hook. It leaves out Secrets, and replaces scripts, files and credentials by short checksums.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package desired
 
 import (

@@ -48,13 +48,13 @@ func TestTextsThatAreLeftOut(t *testing.T) {
 	want, err := base.All()[0].Get("spec").Plain()
 	require.NoError(t, err)
 	for _, text := range []string{carried, strings.Replace(carried, "name: workers", "name: workers-2", 1)} {
-		got, err := Restore(snapshot(t, text), base).All()[0].Get("spec").Plain()
+		got, err := restored(snapshot(t, text), base).All()[0].Get("spec").Plain()
 		require.NoError(t, err)
 		assert.Equal(t, want, got)
 	}
 
 	changed := reduced(t, snapshot(t, strings.Replace(template, "content: hunter2", "content: hunter3", 1)))
-	content := Restore(snapshot(t, changed), base).All()[0].Follow("spec.template.spec.files[0].content").Text()
+	content := restored(snapshot(t, changed), base).All()[0].Follow("spec.template.spec.files[0].content").Text()
 	assert.True(t, strings.HasPrefix(content, checksumPrefix), content)
 }
 
@@ -114,7 +114,7 @@ func TestWhatReportsHideIsLeftOut(t *testing.T) {
 
 			want, err := base.All()[0].Plain()
 			require.NoError(t, err)
-			got, err := Restore(snapshot(t, carried), base).All()[0].Plain()
+			got, err := restored(snapshot(t, carried), base).All()[0].Plain()
 			require.NoError(t, err)
 			assert.Equal(t, want, got)
 		})
@@ -134,4 +134,9 @@ func TestWhatRulesNeedStays(t *testing.T) {
 	} {
 		assert.NotContains(t, reduced(t, snapshot(t, text)), checksumPrefix)
 	}
+}
+
+func restored(wanted, base *model.Snapshot) *model.Snapshot {
+	s, _ := Restore(wanted, base)
+	return s
 }

@@ -56,7 +56,7 @@ func (c *editedCopy) restoreKeys(index keyIndex) {
 }
 
 // withTokenKeys restores the keys that have tokens. Unlike a checksum, a matching digest proves that the key
-// is unchanged, so RestoreMatching does not list these objects.
+// is unchanged, so Restore does not list these objects.
 func withTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
 	objects := lists.Filter(wanted.All(), func(o *model.Object) bool { return o.Mentions(mask.TokenDigestPrefix) })
 	if len(objects) == 0 {

@@ -13,14 +13,9 @@ import (
 // base, the existing objects. If a stored template has a checksum in place of a script, and the existing
 // template has a script with that checksum at the same path, the script is put back. A checksum without
 // a match stays, and so compares as changed.
-func Restore(wanted, base *model.Snapshot) *model.Snapshot {
-	restored, _ := RestoreMatching(wanted, base)
-	return restored
-}
-
-// RestoreMatching is Restore, and also lists the objects in which a checksum matched. A
-// checksum is too short to prove that their texts are unchanged.
-func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
+//
+// It also lists the objects in which a checksum matched, which is too short to prove that their texts are unchanged.
+func Restore(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
 	wanted = withTokenKeys(wanted, base)
 
 	var copies []*editedCopy

@@ -40,7 +40,7 @@ func TestRenamedTemplatesGetTheirOwnTexts(t *testing.T) {
 	base, _ := talosTemplates(t, "old", `"a: 1"`, `"a: 2", "b: 2"`, `"a: 3"`)
 	_, stored := talosTemplates(t, "new", `"a: 3", ""`, `"a: 2", "b: 3"`, `"a: 4"`, `"a: 3"`)
 
-	restored, matched := RestoreMatching(stored, base)
+	restored, matched := Restore(stored, base)
 	var got []string
 	for _, o := range restored.All() {
 		for _, patch := range o.Get("spec", "template", "spec", "strategicPatches").Items() {

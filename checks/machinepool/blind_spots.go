@@ -52,16 +52,8 @@ func withNoteIfUncheckable(a contractAspect, check func(*Input, *model.Sink)) fu
 			return
 		}
 		hidden := lists.FilterMap(aspects, func(other contractAspect) (string, bool) { return string(other), spots[other] == spot })
-		out.Skip(model.NotEvaluated{ID: "unknown-value", Because: spot.cause + ", so lint cannot check " + joinWithAnd(hidden), How: spot.remedy})
+		out.Skip(model.NotEvaluated{ID: "unknown-value", Because: spot.cause + ", so lint cannot check " + lists.JoinWithAnd(hidden), How: spot.remedy})
 	}
-}
-
-func joinWithAnd(words []string) string {
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " and " + words[last]
 }
 
 func (in *Input) blindSpots() map[contractAspect]blindSpot {

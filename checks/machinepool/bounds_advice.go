@@ -27,11 +27,11 @@ func (in *Input) boundsFinding(pool *flow.Node, limits fixedLimits) model.Findin
 func (limits fixedLimits) advice() string {
 	var steps []string
 	if len(limits.ignored) > 0 {
-		steps = append(steps, "take "+joinWithAnd(limits.ignored)+" out of ignore_changes")
+		steps = append(steps, "take "+lists.JoinWithAnd(limits.ignored)+" out of ignore_changes")
 	}
 	if len(limits.wrong) > 0 {
 		names := lists.Map(limits.wrong, func(s flow.Setting) string { return s.Attribute.Name })
-		steps = append(steps, "set "+joinWithAnd(lists.Distinct(names))+" to var.replicas while autoscaling is off")
+		steps = append(steps, "set "+lists.JoinWithAnd(lists.Distinct(names))+" to var.replicas while autoscaling is off")
 	}
 	return strings.Join(steps, ", and ")
 }

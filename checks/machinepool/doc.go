@@ -29,6 +29,4 @@
 //	bootstrap_data_message.go                   how cloud-init handles the user data
 //	shapes.go                                   the literals in outputs
 //	undecided.go, blind_spots*.go               what flow and trial cannot decide
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package machinepool

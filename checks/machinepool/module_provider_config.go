@@ -8,7 +8,6 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -67,7 +66,7 @@ func reportCredential(m *module.Module, p *module.Provider, name string, expr hc
 // literalSource returns the non-empty string literal that expr is or refers to, or nil.
 func literalSource(m *module.Module, expr hclsyntax.Expression) hclsyntax.Expression {
 	if t, ok := expr.(*hclsyntax.ScopeTraversalExpr); ok && len(t.Traversal) == 2 {
-		switch name := shape.StepName(t.Traversal, 1); t.Traversal.RootName() {
+		switch name := module.StepName(t.Traversal, 1); t.Traversal.RootName() {
 		case "local":
 			if l := m.Local(name); l != nil {
 				expr = l.Expr

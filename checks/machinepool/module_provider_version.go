@@ -62,7 +62,7 @@ func checkConflicts(in *Input, out *model.Sink) {
 
 		first := required[0]
 		f := newFinding(first.Range, "required_providers."+first.Name,
-			"no version of provider %s meets the constraints %s together, so terraform init fails", first.Name, joinWithAnd(lists.Map(versions, strconv.Quote)))
+			"no version of provider %s meets the constraints %s together, so terraform init fails", first.Name, lists.JoinWithAnd(lists.Map(versions, strconv.Quote)))
 		for _, other := range required[1:] {
 			f.Related = append(f.Related, relatedPosition(other.Range, "required_providers."+other.Name, "requires "+other.Version))
 		}

@@ -58,7 +58,7 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 	}
 
 	v := newViolation(setting.at, first.Address(), "%s of %s is %d instead of %d",
-		setting.name, joinWithAnd(lists.Map(machines, (*flow.Node).Address)), count, s.replicas())
+		setting.name, lists.JoinWithAnd(lists.Map(machines, (*flow.Node).Address)), count, s.replicas())
 	isInRepeatedModule := len(in.callRepetitions(first)) > 0
 	onlyCountDecides := len(in.nodeMachines()) == 1 && first.Resource().Count != nil && !isInRepeatedModule
 	if onlyCountDecides {
@@ -134,7 +134,7 @@ func fixedLimitsViolation(pool *flow.Node, wrong, toSet []sizeSetting) *violatio
 	first := wrong[0]
 	names := lists.Distinct(lists.Map(toSet, func(limit sizeSetting) string { return limit.name }))
 	return newViolation(first.at, pool.Address(), "%s is %d although autoscaling is off, so the pool's size can differ from var.replicas", first.name, first.size).
-		withAdvice(fixedSizeAdvice, joinWithAnd(names))
+		withAdvice(fixedSizeAdvice, lists.JoinWithAnd(names))
 }
 
 // onlyScalesOut reports whether a resource is a Google Cloud autoscaler that never removes instances.

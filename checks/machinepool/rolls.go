@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -39,11 +38,11 @@ func rollsIn(view *flow.View, pool *flow.Node, input string) []flow.Roll {
 // No < Maybe < Yes, so min means "and".
 func disruptsInstances(r flow.Roll) flow.Certainty {
 	updatedWhileRunning := r.Live
-	return min(r.Certainty, ternary.Not(updatedWhileRunning))
+	return min(r.Certainty, flow.Not(updatedWhileRunning))
 }
 
 // replacesInstances is like disruptsInstances, but a restart does not count.
-func replacesInstances(r flow.Roll) flow.Certainty { return min(r.Certainty, ternary.Not(r.Kept)) }
+func replacesInstances(r flow.Roll) flow.Certainty { return min(r.Certainty, flow.Not(r.Kept)) }
 
 // addsOrRemovesResource reports whether the change acts through count or for_each.
 func addsOrRemovesResource(r flow.Roll) bool { return r.Cause == flow.Counted }

@@ -31,7 +31,7 @@ func noRollSettingsAdvice(group *flow.Node) string {
 	if len(missing) == 0 {
 		return ""
 	}
-	return "set " + joinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
+	return "set " + lists.JoinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
 }
 
 // missingGroupSettings returns the assignments that keep a group of this cloud from rolling, for the

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -110,7 +111,7 @@ func (c *shapeChecker) checkReference(value shape.Alternative, name, key string)
 		return
 	}
 	last := len(reference.Traversal) - 1
-	attribute := shape.StepName(reference.Traversal, last)
+	attribute := module.StepName(reference.Traversal, last)
 	if attribute == "" {
 		return
 	}

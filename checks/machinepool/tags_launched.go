@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // checkLaunchedTags reports what a scaling group creates with each instance, such as a volume, and does
@@ -35,7 +36,7 @@ func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.
 	}
 	f := newFinding(pool.Resource().Block.DefRange(), pool.Address(), "some resources that %s launches (%s) are not tagged with var.captf_tags, "+
 		"so they cannot be traced back to their cluster and pool", pool.Address(), strings.Join(missing, ", "))
-	out.Report(withAdvice(f, joinWithAnd(steps)))
+	out.Report(withAdvice(f, lists.JoinWithAnd(steps)))
 }
 
 // isLaunchedWithoutTags reports whether the group creates something, and var.captf_tags reaches none of the

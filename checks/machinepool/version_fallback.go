@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
 // versionsWithFallback finds where a fix can safely split the suffix off the Kubernetes version that the
@@ -109,7 +108,7 @@ func (s fallbackSearch) find(expr hclsyntax.Expression, visitedLocals map[string
 	}
 
 	for _, t := range expr.Variables() {
-		name := shape.StepName(t, 1)
+		name := module.StepName(t, 1)
 		local := s.withSuffix.Module.Local(name)
 		if t.RootName() != "local" || local == nil || visitedLocals[name] {
 			continue
@@ -136,7 +135,7 @@ func (s fallbackSearch) isVersionWithFallback(x hclsyntax.Expression) bool {
 // coalesce(), whose result is unknown if its fallback is.
 func (s fallbackSearch) endsInSuffix(x hclsyntax.Expression) bool {
 	if reference, ok := x.(*hclsyntax.ScopeTraversalExpr); ok && len(reference.Traversal) == 2 {
-		local := s.withSuffix.Module.Local(shape.StepName(reference.Traversal, 1))
+		local := s.withSuffix.Module.Local(module.StepName(reference.Traversal, 1))
 		if reference.Traversal.RootName() == "local" && local != nil {
 			x = local.Expr
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // upgradeAdvice says how to make a new Kubernetes version replace the instances of a pool, which depends
@@ -54,7 +55,7 @@ func (in *Input) rolloutAdvice(group *flow.Node, templates []*flow.Node) string 
 	}
 
 	// Once rollouts are on, each renewed join token may start one, which is worse than a missed upgrade.
-	advice := joinWithAnd(steps)
+	advice := lists.JoinWithAnd(steps)
 	if safeguard := noRollSettingsAdvice(group); len(enable) > 0 && safeguard != "" {
 		advice += ". Because the bootstrap data changes with each join token, also " + safeguard
 	}

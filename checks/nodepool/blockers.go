@@ -69,15 +69,3 @@ func Describe(b health.Blocker) string {
 	}
 	return "is unhealthy: " + b.Message
 }
-
-// MachineProblem says why a Machine of an explained pool is a blocker, as the rest of a
-// sentence that begins with its name. It is "" for a healthy Machine and for a drain, which
-// Machine.Drain reports.
-func (p *Pool) MachineProblem(m *Machine) string {
-	for _, b := range p.Health().Blockers {
-		if b.Object == m.Object && !b.IsDrain() {
-			return Describe(b)
-		}
-	}
-	return ""
-}

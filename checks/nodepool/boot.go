@@ -15,7 +15,7 @@ const cannotDownload = ", so new machines cannot download their payload (the ign
 // Secret, whose token the ignition server checks against a token Secret before it serves the payload.
 // Both Secrets are named after the payload's hash. Package hazards has a rule for each fault.
 func bootFaults(p *Pool) []health.Fault {
-	if p.isDeletingOrUnsupported() {
+	if p.IsDeletingOrUnsupported() {
 		return nil
 	}
 	return slices.Concat(payloadFaults(p), missingUserDataFaults(p), missingTokenFaults(p), staleBearerFaults(p))

@@ -33,7 +33,7 @@ func payloadFaults(p *Pool) []health.Fault {
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Quote the NodePool's own condition if it shows a problem. Otherwise take only its lastTransitionTime.
 	condition := conditions.Of(p.Object).Get(ValidPayload)
-	if condition.Open() { // It shows a problem.
+	if conditions.IsAbnormal(condition) { // It shows a problem.
 		fault.Condition = condition
 	} else {
 		fault.Condition.Changed = condition.Changed
@@ -116,7 +116,7 @@ func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 
 // checkPayloadCondition reads ValidGeneratedPayload, once that is known to be about the effective payload.
 func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFailure) {
-	condition, upToDate := p.upToDateCondition(ValidPayload)
+	condition, upToDate := p.Current(ValidPayload)
 	if !upToDate {
 		_, hasStaleCondition := p.Conditions.Get(ValidPayload)
 		hasNoStatus := len(p.Conditions) == 0

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -29,24 +28,13 @@ const InPlaceFailed = "InplaceUpgradeFailed"
 var conditionsWrittenLast = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.
-type Condition health.Condition
-
-// True reports whether the status is True. A failed condition may have an empty status, not False.
-func (c Condition) True() bool { return health.Condition(c).True() }
-
-// False reports whether the status is False.
-func (c Condition) False() bool { return health.Condition(c).False() }
-
-// Summary is the message on one line or, without one, the type, status and reason.
-func (c Condition) Summary() string { return health.Condition(c).Summary() }
+type Condition = conditions.Condition
 
 // Conditions are the conditions of one object, in its order.
 type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
-func ReadConditions(list model.Value) Conditions {
-	return lists.Map(conditions.Read(list), func(c health.Condition) Condition { return Condition(c) })
-}
+func ReadConditions(list model.Value) Conditions { return Conditions(conditions.Read(list)) }
 
 // Get finds a condition by type.
 func (cs Conditions) Get(typ string) (Condition, bool) {
@@ -63,7 +51,7 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 func (cs Conditions) Blocking() []Condition {
 	return lists.FilterMap(conditions.ReconcileStoppingTypes, func(typ string) (Condition, bool) {
 		c, found := cs.Get(typ)
-		return c, found && health.Condition(c).EndsPass() // its status ends the reconcile
+		return c, found && conditions.StopsNodePoolReconcile(c)
 	})
 }
 
@@ -76,9 +64,7 @@ func (p *Pool) Fresh(c Condition) bool {
 
 // Current returns the condition of the given type if it is up to date. It is not if the operator has yet
 // to see an edit, or if a failure or a pause ends its reconcile before it writes the condition.
-func (p *Pool) Current(typ string) (Condition, bool) { return p.upToDateCondition(typ) }
-
-func (p *Pool) upToDateCondition(typ string) (Condition, bool) {
+func (p *Pool) Current(typ string) (Condition, bool) {
 	c, found := p.Conditions.Get(typ)
 	if !found || !p.Fresh(c) || p.failsBeforeWriting(typ) || p.otherInputWasEdited(typ) {
 		return Condition{}, false

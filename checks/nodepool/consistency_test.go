@@ -55,7 +55,7 @@ func stateAgainstEvidence(p *Pool) string {
 		switch {
 		case slices.Contains(atRest, s) && differ(v.Requested, v.Completed):
 			return fmt.Sprintf("%s although release %s is requested and %s completed", s, v.Requested.Value, v.Completed.Value)
-		case s == Settled && p.Automated && (differ(h.Deployed, h.Current) || differ(h.Completed, h.Current) || differ(h.Deployed, h.Completed) || differ(v.Requested, v.Deployed)):
+		case s == Settled && p.ManagesMachines && (differ(h.Deployed, h.Current) || differ(h.Completed, h.Current) || differ(h.Deployed, h.Completed) || differ(v.Requested, v.Deployed)):
 			return "Settled although the hashes or versions differ"
 		case s == Rolling && (differ(h.Deployed, h.Current) || differ(v.Requested, v.Deployed)):
 			return "Rolling although the target is not deployed"
@@ -72,7 +72,7 @@ func stateAgainstGates(p *Pool) string {
 	g := p.Gates
 	all := []Answer{g.Version, g.Config, g.Revert, g.PlatformTemplate}
 	switch {
-	case !p.Automated:
+	case !p.ManagesMachines:
 		return ""
 	case (p.State == Settled || p.State == Rolling) && slices.Contains(all, Yes):
 		return fmt.Sprintf("%s although the next pass writes the workload: %+v", p.State, g)
@@ -101,7 +101,7 @@ func stateAgainstRollout(p *Pool) string {
 func verdictsAgainstState(p *Pool) string {
 	for _, v := range p.Verdicts {
 		gone := slices.Contains([]Fate{Expiring, ExpiredFate, Deleted, Leftover}, v.Fate)
-		if s, observed := p.SecretNamed(v.Name); observed && s.Marked && !p.whereNextReconcileStops().Step.WritesSecrets() {
+		if s, observed := p.SecretNamed(v.Name); observed && s.HasExpiry && !p.whereNextReconcileStops().Step.WritesSecrets() {
 			continue // nothing removes its expiry
 		}
 		switch {
@@ -123,7 +123,7 @@ func requireCoherent(t *testing.T, s *model.Snapshot, params Parameters, what st
 		params.Generation = g
 		for _, p := range NewFleet(s, params).Pools() {
 			p.Explain()
-			if !p.Ended() && !hasDuplicateKeys(p.Object) && len(p.Contradictions) == 0 {
+			if !p.IsDeletingOrUnsupported() && !hasDuplicateKeys(p.Object) && len(p.Contradictions) == 0 {
 				require.Empty(t, contradiction(p), "%s, generation %q: pool %s is %s %v\n%+v\n%+v", what, g, p.ID(), p.State, p.Candidates, p.Hashes, p.Versions)
 			}
 		}

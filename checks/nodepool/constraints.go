@@ -29,9 +29,9 @@ func completedPayloadHasCompletedVersion() constraint {
 		observation: "the MachineDeployment or MachineSet has the payload of the last completed rollout, but another release",
 		citedFor:    []operatorInput{inputDeployedVersion, inputCompletedVersion}, kind: operatorInvariant,
 		allows: func(w *World) bool {
-			bothRecorded := w.deployedVersion() != "" && w.completedVersion() != ""
+			bothRecorded := w.DeployedVersion != "" && w.CompletedVersion != ""
 			if w.deployedIsCompleted() && bothRecorded {
-				return w.deployedVersion() == w.completedVersion()
+				return w.DeployedVersion == w.CompletedVersion
 			}
 			return true
 		},
@@ -56,7 +56,7 @@ func currentPayloadHasRequestedVersion(p *Pool) constraint {
 		observation: "the newest payload belongs to a different release",
 		citedFor:    []operatorInput{inputCurrentHash, inputRequestedVersion}, kind: operatorInvariant,
 		allows: func(w *World) bool {
-			return !w.isOtherRelease(releaseByHash[w.currentHash()]) && !currentHashIsRecordedWithOtherRelease(w)
+			return !w.isOtherRelease(releaseByHash[w.CurrentHash]) && !currentHashIsRecordedWithOtherRelease(w)
 		},
 	}
 }
@@ -67,14 +67,14 @@ func currentHashIsRecordedWithOtherRelease(w *World) bool {
 		// payload, so the recorded versions prove nothing.
 		return false
 	}
-	onWorkload := w.currentIsDeployed() && w.isOtherRelease(w.deployedVersion())
-	onNodePool := w.currentIsCompleted() && w.isOtherRelease(w.completedVersion())
+	onWorkload := w.currentIsDeployed() && w.isOtherRelease(w.DeployedVersion)
+	onNodePool := w.currentIsCompleted() && w.isOtherRelease(w.CompletedVersion)
 	return onWorkload || onNodePool
 }
 
 // isOtherRelease reports whether version is known and differs from the requested one.
 func (w *World) isOtherRelease(version string) bool {
-	return version != "" && version != w.requestedVersion()
+	return version != "" && version != w.RequestedVersion
 }
 
 // idleWorkloadHasCurrentTarget infers the rollout hash, which newer operators compute from the release
@@ -90,7 +90,7 @@ func idleWorkloadHasCurrentTarget() constraint {
 			}
 
 			idle := w.deployedIsCompleted() && !w.isUpdating()
-			return !idle || w.rolloutHash() == w.Target
+			return !idle || w.RolloutHash == w.Target
 		},
 	}
 }

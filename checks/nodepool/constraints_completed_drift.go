@@ -10,12 +10,12 @@ package nodepool
 // The signs remain if a further management-side change turns the state into the harmless ManagementDrift. No object
 // shows that, so the constraint is a heuristic, and the report mentions the possibility.
 func completedDriftConstraints(p *Pool) []constraint {
-	pending, _ := p.upToDateCondition(configUpdatePending)
+	pending, _ := p.Current(configUpdatePending)
 	if !pending.True() || !p.lastReconcileIsCurrent() || !p.Hashes.deployedNotCompleted() {
 		return nil
 	}
 	token, exists := p.Secret(TokenSecret, p.Hashes.Completed.Value)
-	if !exists || token.hasExpiry() {
+	if !exists || token.HasExpiry {
 		return nil
 	}
 

@@ -77,7 +77,7 @@ func updateNeedsNewPayloadConstraints(p *Pool) []constraint {
 // their own that they postpone, such as a new HAProxy image. The public code compares the current payload
 // with the completed one. Later builds may compare it with the deployed one, so both readings are allowed.
 func updatePendingConstraints(p *Pool) []constraint {
-	c, ok := p.upToDateCondition(configUpdatePending)
+	c, ok := p.Current(configUpdatePending)
 	if !ok {
 		return nil
 	}

@@ -13,7 +13,7 @@ package nodepool
 // way to stronger evidence.
 func partialSecretConstraints(p *Pool) []constraint {
 	var out []constraint
-	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.hasExpiry() {
+	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.HasExpiry {
 		out = append(out, completedIsRetired(token))
 	}
 	if token, ok := p.successorOfDeployed(); ok {
@@ -61,7 +61,7 @@ func deployedIsSuperseded(successor *Secret) constraint {
 			if !w.mayKeepOrSupersedeRollout() {
 				return true // no rollout is unfinished, or the operator is too old to have a choice of payloads
 			}
-			return w.selectedPayload() != w.deployedHash()
+			return w.selectedPayload() != w.DeployedHash
 		},
 	}
 }

@@ -40,10 +40,10 @@ func operatorSelectsNewestToken(newest *Secret, cleansUpSecrets bool) constraint
 			}
 
 			switch selected := w.selectedPayload(); selected {
-			case w.deployedHash():
+			case w.DeployedHash:
 				// The rollout continues. Without cleanup, the token of an abandoned payload may be newer.
 				return selected == newest.Hash || !cleansUpSecrets
-			case w.currentHash():
+			case w.CurrentHash:
 				// The payload that the operator would generate now supersedes the rollout.
 				return selected == newest.Hash
 			}

@@ -13,17 +13,17 @@ func TestDriftIsReported(t *testing.T) {
 		world       World
 		drift, none bool
 	}{
-		"generation A says nothing":     {World{Generation: GenerationA, H: "h", D: "d", C: "d"}, true, true},
-		"drift":                         {World{H: "h", D: "d", C: "d"}, true, false},
-		"drift with a baseline":         {World{H: "h", D: "d", C: "d", Rw: "b", Baseline: "b"}, true, false},
-		"another release is asked for":  {World{H: "h", D: "d", C: "d", V: "2", S: "1"}, false, false},
-		"another configuration is":      {World{H: "h", D: "d", C: "d", Rw: "c", Baseline: "b"}, false, false},
-		"deployed and completed":        {World{H: "h", D: "h", C: "h"}, false, true},
-		"deployed, not completed":       {World{H: "h", D: "h", C: "c"}, true, true},
-		"completed, not deployed":       {World{H: "h", D: "d", C: "h"}, true, true},
-		"nothing deployed, completed":   {World{H: "h", C: "h"}, false, true},
-		"nothing deployed, and another": {World{H: "h", C: "c"}, true, false},
-		"nothing completed":             {World{H: "h", D: "d"}, true, true},
+		"generation A says nothing":     {World{Generation: GenerationA, CurrentHash: "h", DeployedHash: "d", CompletedHash: "d"}, true, true},
+		"drift":                         {World{CurrentHash: "h", DeployedHash: "d", CompletedHash: "d"}, true, false},
+		"drift with a baseline":         {World{CurrentHash: "h", DeployedHash: "d", CompletedHash: "d", RequestedConfigHash: "b", Baseline: "b"}, true, false},
+		"another release is asked for":  {World{CurrentHash: "h", DeployedHash: "d", CompletedHash: "d", RequestedVersion: "2", CompletedVersion: "1"}, false, false},
+		"another configuration is":      {World{CurrentHash: "h", DeployedHash: "d", CompletedHash: "d", RequestedConfigHash: "c", Baseline: "b"}, false, false},
+		"deployed and completed":        {World{CurrentHash: "h", DeployedHash: "h", CompletedHash: "h"}, false, true},
+		"deployed, not completed":       {World{CurrentHash: "h", DeployedHash: "h", CompletedHash: "c"}, true, true},
+		"completed, not deployed":       {World{CurrentHash: "h", DeployedHash: "d", CompletedHash: "h"}, true, true},
+		"nothing deployed, completed":   {World{CurrentHash: "h", CompletedHash: "h"}, false, true},
+		"nothing deployed, and another": {World{CurrentHash: "h", CompletedHash: "c"}, true, false},
+		"nothing completed":             {World{CurrentHash: "h", DeployedHash: "d"}, true, true},
 	} {
 		assert.Equal(t, c.drift, fitsUpdatePending(&c.world), name)
 		assert.Equal(t, c.none, fitsNoUpdatePending(&c.world), name)

@@ -21,7 +21,7 @@ import (
 //     If the two disagree, both are possible: the reconcile may have stopped between writing them.
 //  3. The conditions report no update, so the deployed hash is still the current one.
 func currentHashConstraints(p *Pool) []constraint {
-	if _, upToDate := p.upToDateCondition(UpdatingConfig); !upToDate {
+	if _, upToDate := p.Current(UpdatingConfig); !upToDate {
 		return nil // The traces may be from before the last edit.
 	}
 	if hash := p.hashOfMissingToken(); hash != "" {
@@ -57,7 +57,7 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 	if !looksIdle {
 		return false
 	}
-	if c, ok := p.upToDateCondition(ValidPayload); ok && !c.True() {
+	if c, ok := p.Current(ValidPayload); ok && !c.True() {
 		return false
 	}
 
@@ -67,9 +67,9 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 			return false
 		}
 		if s.Hash == p.Hashes.Deployed.Value {
-			return s.hasExpiry()
+			return s.HasExpiry
 		}
-		return !s.hasExpiry()
+		return !s.HasExpiry
 	}
 	return !slices.ContainsFunc(p.Secrets, contradicts)
 }
@@ -85,7 +85,7 @@ func currentHashIsOneOf(source string, hashes ...string) []constraint {
 		allows: func(w *World) bool {
 			// A newer operator may postpone the current payload, so its traces rule out nothing.
 			isNewerOperator := w.operatorHasRolloutHash()
-			return isNewerOperator || slices.Contains(hashes, w.currentHash())
+			return isNewerOperator || slices.Contains(hashes, w.CurrentHash)
 		},
 	}}
 }
@@ -94,7 +94,7 @@ func currentHashIsOneOf(source string, hashes ...string) []constraint {
 // missing, or "". The operator looks for the current payload's token before it creates it, and before
 // it checks for a pause.
 func (p *Pool) hashOfMissingToken() string {
-	c, _ := p.upToDateCondition(ValidPayload)
+	c, _ := p.Current(ValidPayload)
 	if !c.False() {
 		return ""
 	}
@@ -115,7 +115,7 @@ func (p *Pool) currentHashesFromTokens() []string {
 	// A paused or blocked operator expires no token. ValidGeneratedPayload shows that the current
 	// payload's token exists, but it can be any of them.
 	if p.isPausedOrBlocked() {
-		if _, found := p.upToDateCondition(ValidPayload); !found {
+		if _, found := p.Current(ValidPayload); !found {
 			return nil
 		}
 		return lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })

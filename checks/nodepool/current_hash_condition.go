@@ -37,7 +37,7 @@ func (p *Pool) currentHashFromUpdatingConfig() []string {
 // currentHashWithoutVersion returns the hash in the message of UpdatingConfig or, if that condition
 // shows no update, the completed hash without version.
 func (p *Pool) currentHashWithoutVersion() string {
-	switch c, _ := p.upToDateCondition(UpdatingConfig); {
+	switch c, _ := p.Current(UpdatingConfig); {
 	case c.True():
 		return lastWord(c.Message)
 	case c.False() && c.Reason != InPlaceFailed:

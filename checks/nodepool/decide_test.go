@@ -23,7 +23,7 @@ func tableWorlds(g Generation) []struct {
 				for _, dv := range []string{"", "v", "v0"} {
 					for _, s := range []string{"v", "v0"} {
 						for _, request := range []string{"", "r", "r0"} {
-							w := World{Generation: g, H: "h", D: d, C: c, V: "v", DV: dv, S: s, R: "r", InProgress: request, Workload: true}
+							w := World{Generation: g, CurrentHash: "h", DeployedHash: d, CompletedHash: c, RequestedVersion: "v", DeployedVersion: dv, CompletedVersion: s, RolloutHash: "r", InProgress: request, Workload: true}
 							out = append(out, struct {
 								World
 								outdated bool
@@ -59,11 +59,11 @@ func TestDecideCoversTheTable(t *testing.T) {
 func effectiveByTable(s State, w World) string {
 	switch s {
 	case ManagementDrift, AdoptedRollout, ContinuedRollout:
-		return w.D
+		return w.DeployedHash
 	case CompletedDrift:
-		return w.C
+		return w.CompletedHash
 	}
-	return w.H
+	return w.CurrentHash
 }
 
 func TestGenerationAComparesFullHashesOnly(t *testing.T) {
@@ -72,10 +72,10 @@ func TestGenerationAComparesFullHashesOnly(t *testing.T) {
 		w    World
 		want State
 	}{
-		{"settled", World{H: "h", D: "h", C: "h"}, Settled},
-		{"target deployed", World{H: "h", D: "h", C: "c"}, Rolling},
-		{"about to roll", World{H: "h", D: "c", C: "c"}, WillRoll},
-		{"leftovers of a newer operator count for nothing", World{H: "h", D: "c", C: "c", R: "r", Target: "r", Rw: "w", Baseline: "w", V: "v", S: "v"}, WillRoll},
+		{"settled", World{CurrentHash: "h", DeployedHash: "h", CompletedHash: "h"}, Settled},
+		{"target deployed", World{CurrentHash: "h", DeployedHash: "h", CompletedHash: "c"}, Rolling},
+		{"about to roll", World{CurrentHash: "h", DeployedHash: "c", CompletedHash: "c"}, WillRoll},
+		{"leftovers of a newer operator count for nothing", World{CurrentHash: "h", DeployedHash: "c", CompletedHash: "c", RolloutHash: "r", Target: "r", RequestedConfigHash: "w", Baseline: "w", RequestedVersion: "v", CompletedVersion: "v"}, WillRoll},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -88,25 +88,25 @@ func TestGenerationAComparesFullHashesOnly(t *testing.T) {
 }
 
 func TestOutdated(t *testing.T) {
-	settled := World{H: "h", D: "h", C: "h", V: "v", DV: "v", S: "v", R: "r", Target: "r", Rw: "w", Baseline: "w", CompletedKey: true, Workload: true}
+	settled := World{CurrentHash: "h", DeployedHash: "h", CompletedHash: "h", RequestedVersion: "v", DeployedVersion: "v", CompletedVersion: "v", RolloutHash: "r", Target: "r", RequestedConfigHash: "w", Baseline: "w", CompletedKey: true, Workload: true}
 	tests := []struct {
 		name   string
 		change func(*World)
 		b, c   bool
 	}{
 		{"settled", func(*World) {}, false, false},
-		{"full hash alone does not count", func(w *World) { w.H = "h2" }, false, false},
-		{"release asked for", func(w *World) { w.V = "v2" }, true, true},
-		{"rollout hash moved", func(w *World) { w.Rw = "w2" }, true, true},
-		{"workload target differs", func(w *World) { w.R = "r2" }, false, true},
-		{"pool marker differs", func(w *World) { w.Target, w.InProgress, w.R = "", "r", "r2" }, true, true},
+		{"full hash alone does not count", func(w *World) { w.CurrentHash = "h2" }, false, false},
+		{"release asked for", func(w *World) { w.RequestedVersion = "v2" }, true, true},
+		{"rollout hash moved", func(w *World) { w.RequestedConfigHash = "w2" }, true, true},
+		{"workload target differs", func(w *World) { w.RolloutHash = "r2" }, false, true},
+		{"pool marker differs", func(w *World) { w.Target, w.InProgress, w.RolloutHash = "", "r", "r2" }, true, true},
 		{"workload target outranks the marker in C", func(w *World) { w.InProgress = "old" }, true, false},
-		{"deployed release differs", func(w *World) { w.DV = "v0" }, false, true},
-		{"release unknown to the workload", func(w *World) { w.DV = "" }, false, false},
-		{"migration absorbs config", func(w *World) { w.Baseline, w.Target, w.Rw = "", "", "w2" }, false, false},
-		{"migration keeps releases", func(w *World) { w.Baseline, w.Target, w.V, w.DV = "", "", "v2", "" }, true, true},
-		{"new pool", func(w *World) { w.Baseline, w.Target, w.CompletedKey, w.S = "", "", false, "" }, true, true},
-		{"empty completed key, never completed", func(w *World) { w.Baseline, w.Target, w.S = "", "", "" }, true, true},
+		{"deployed release differs", func(w *World) { w.DeployedVersion = "v0" }, false, true},
+		{"release unknown to the workload", func(w *World) { w.DeployedVersion = "" }, false, false},
+		{"migration absorbs config", func(w *World) { w.Baseline, w.Target, w.RequestedConfigHash = "", "", "w2" }, false, false},
+		{"migration keeps releases", func(w *World) { w.Baseline, w.Target, w.RequestedVersion, w.DeployedVersion = "", "", "v2", "" }, true, true},
+		{"new pool", func(w *World) { w.Baseline, w.Target, w.CompletedKey, w.CompletedVersion = "", "", false, "" }, true, true},
+		{"empty completed key, never completed", func(w *World) { w.Baseline, w.Target, w.CompletedVersion = "", "", "" }, true, true},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

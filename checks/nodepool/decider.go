@@ -57,7 +57,7 @@ func askForMissingObjects(p *Pool) *Decider {
 		if _, present := p.Conditions.Get(typ); !present {
 			return &Decider{Fact: "the condition " + typ, How: p.getPoolCommand()}
 		}
-		if _, current := p.upToDateCondition(typ); !current {
+		if _, current := p.Current(typ); !current {
 			return &Decider{Fact: "conditions that are newer than the NodePool's last edit", How: p.getPoolCommand() + " after the operator's next reconcile"}
 		}
 	}
@@ -66,7 +66,7 @@ func askForMissingObjects(p *Pool) *Decider {
 
 // stateDecidingConditionTypes returns the condition types that can still rule out a state.
 func stateDecidingConditionTypes(p *Pool) []string {
-	pending, current := p.upToDateCondition(configUpdatePending)
+	pending, current := p.Current(configUpdatePending)
 	switch {
 	case current && pending.True():
 		return nil // this implies that UpdatingConfig and UpdatingVersion are False

@@ -40,7 +40,7 @@ func orphanedSecretOutcome(p *Pool, s *Secret, reason string) secretOutcome {
 	switch {
 	case s.Role == UserDataSecret:
 		return secretOutcome{Fate: Deleted, because: reason + ", so the operator's next cleanup will delete this Secret"}
-	case s.Marked:
+	case s.HasExpiry:
 		return newSecretPredictor(p).outcomeOfExpiringToken(secretRef{s.Name, s.Role, s.Hash, s})
 	}
 	return secretOutcome{Fate: Expiring, because: reason + ", so the operator's next cleanup will set this Secret to expire in 2 hours"}

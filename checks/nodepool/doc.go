@@ -37,7 +37,5 @@
 // If only management-side content changes, generations B and C stay in the second row, and P stays
 // effective. The baseline is the rollout hash, without the version, of the last completed rollout.
 //
-// The exported API of this package is frozen. Other programs should use package plugin.
-//
 // README.md describes unreleased builds of the operator, and what saved Secrets show.
 package nodepool

@@ -141,7 +141,7 @@ func (e *Evidence) forEachCombination(w *World, choices []unknownChoice, visit f
 // but not the version, or the reverse. The operator writes the two together.
 func (e *Evidence) guessesHalfACompletion(w *World) bool {
 	bothGuessed := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
-	onlyOnePresent := (w.completedHash() == "") != (w.completedVersion() == "")
+	onlyOnePresent := (w.CompletedHash == "") != (w.CompletedVersion == "")
 	return bothGuessed && onlyOnePresent
 }
 
@@ -151,5 +151,5 @@ func (e *Evidence) completedAnnotationExistsIn(w *World) bool {
 	if e.CompletedKey == Yes || e.CompletedKey == No {
 		return e.CompletedKey == Yes
 	}
-	return w.completedHash() != ""
+	return w.CompletedHash != ""
 }

@@ -128,7 +128,7 @@ func (p *Pool) completedVersion() Fact {
 // if the input proves that none exists.
 func (p *Pool) workloadFact(fieldName string, read func(*Workload) string) Fact {
 	switch {
-	case !p.managesMachines():
+	case !p.ManagesMachines:
 		return knownFact("", "platform "+p.Platform+" has no MachineDeployment or MachineSet")
 	case p.Workload != nil && read(p.Workload) == "":
 		return knownFact("", fmt.Sprintf("%s has no usable %s", p.WorkloadName(), fieldName))
@@ -152,7 +152,7 @@ func (p *Pool) workloadExists() Answer {
 	switch {
 	case p.Workload != nil:
 		return Yes
-	case !p.managesMachines() || p.inputHasAllWorkloads():
+	case !p.ManagesMachines || p.inputHasAllWorkloads():
 		return No
 	}
 	return Unknown
@@ -166,7 +166,7 @@ func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 		return f
 	}
 
-	c, _ := p.upToDateCondition(UpdatingConfig)
+	c, _ := p.Current(UpdatingConfig)
 	if !c.True() || p.UpgradeType == "InPlace" {
 		return f
 	}

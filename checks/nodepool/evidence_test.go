@@ -16,7 +16,7 @@ func TestNewestToken(t *testing.T) {
 		return &Secret{Role: TokenSecret, Name: SecretName(TokenSecret, "p", hash), Hash: hash, Created: created}
 	}
 	marked := token("c", late)
-	marked.Marked = true
+	marked.HasExpiry = true
 	for name, test := range map[string]struct {
 		secrets []*Secret
 		want    string

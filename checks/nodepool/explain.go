@@ -96,7 +96,7 @@ func onlyState(candidates []State) State {
 // dependsOnLastReconcile reports whether the explanation uses conditions or Secrets that the operator's
 // last reconcile wrote, and not only constraints that follow from the operator's design.
 func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
-	if _, current := p.upToDateCondition(UpdatingVersion); !current {
+	if _, current := p.Current(UpdatingVersion); !current {
 		return false
 	}
 	isObserved := func(c constraint) bool { return c.kind != operatorInvariant }

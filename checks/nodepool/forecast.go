@@ -35,7 +35,7 @@ type ForecastPass struct {
 // simulated in every World that fits the objects, and the result has the reconciles on which all agree.
 // It is nil if the edit is empty or nothing can be predicted.
 func (p *Pool) Forecast(e Edit) *Forecast {
-	if p.isDeletingOrUnsupported() || !p.managesMachines() {
+	if p.IsDeletingOrUnsupported() || !p.ManagesMachines {
 		return nil
 	}
 	if p.Object.Rendered() || e == (Edit{}) { // a rendered manifest has no status to start from
@@ -66,7 +66,7 @@ func (w World) afterEdit(e Edit) []World {
 
 	// The edit can return to X only if the pool has left X, and if it asks for the release of X.
 	hasLeftCompletedState := w.rolloutInProgress() || w.configChangedSinceCompletion()
-	asksForCompletedRelease := edited.completedHash() != "" && edited.requestedVersion() == edited.completedVersion()
+	asksForCompletedRelease := edited.CompletedHash != "" && edited.RequestedVersion == edited.CompletedVersion
 	mayRevert := hasLeftCompletedState && e.isUserRequest() && asksForCompletedRelease
 	if !mayRevert {
 		return []World{edited}
@@ -75,10 +75,10 @@ func (w World) afterEdit(e Edit) []World {
 	reverted := edited
 	if e.Config {
 		completedConfigHash := w.Baseline // the hash of X, if the operator has recorded it
-		reverted.set(inputRequestedConfigHash, cmp.Or(completedConfigHash, w.requestedConfigHash()))
+		reverted.set(inputRequestedConfigHash, cmp.Or(completedConfigHash, w.RequestedConfigHash))
 	}
 	revertedToCompletedPayload := reverted
-	revertedToCompletedPayload.set(inputCurrentHash, w.completedHash())
+	revertedToCompletedPayload.set(inputCurrentHash, w.CompletedHash)
 	return []World{edited, reverted, revertedToCompletedPayload}
 }
 

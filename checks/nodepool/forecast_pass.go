@@ -68,7 +68,7 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	// The baseline annotation records which of the user's configurations is rolled out. If the NodePool lacks
 	// it, the operator takes the present configuration as rolled out.
 	if sim.world.awaitsFirstBaseline() {
-		sim.world.Baseline = sim.world.requestedConfigHash()
+		sim.world.Baseline = sim.world.RequestedConfigHash
 	}
 	return out, done
 }
@@ -77,8 +77,8 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 // operator does so for a new release, for a new configuration, or to revert an unfinished rollout.
 func (sim *simulator) writesPayloadOrVersion(d Decision) bool {
 	dataSecretName := ""
-	if sim.world.deployedHash() != "" {
-		dataSecretName = SecretName(UserDataSecret, sim.pool.Name, sim.world.deployedHash())
+	if sim.world.DeployedHash != "" {
+		dataSecretName = SecretName(UserDataSecret, sim.pool.Name, sim.world.DeployedHash)
 	}
 	decided := &possibleWorld{World: sim.world, Decision: d}
 	reasons := decided.workloadWrites(dataSecretName, sim.pool.Name)
@@ -90,7 +90,7 @@ func (sim *simulator) awaitsCompletion() bool {
 	switch {
 	case sim.world.versionNotCompleted():
 		return true
-	case sim.world.deployedHash() != "" && sim.world.deployedDiffersFromCompleted():
+	case sim.world.DeployedHash != "" && sim.world.deployedDiffersFromCompleted():
 		return true
 	}
 	hasInProgressAnnotation := sim.world.InProgress != ""
@@ -101,7 +101,7 @@ func (sim *simulator) awaitsCompletion() bool {
 func (sim *simulator) createSecrets(d Decision) []string {
 	// The forecast does not compute the hash of the edited payload, so a placeholder marks that payload.
 	hasPlaceholderHash := !isKnownValue(d.Effective)
-	isNewPayload := hasPlaceholderHash && d.Effective == sim.world.currentHash()
+	isNewPayload := hasPlaceholderHash && d.Effective == sim.world.CurrentHash
 	if !isNewPayload || sim.describedNewSecrets {
 		return nil
 	}
@@ -111,20 +111,20 @@ func (sim *simulator) createSecrets(d Decision) []string {
 
 // retireOldSecrets describes what happens to the Secrets of the completed payload, at most once.
 func (sim *simulator) retireOldSecrets(d Decision) []string {
-	retires := sim.world.retiresCompletedSecrets(d.Outdated) && sim.world.completedHash() != d.Effective
+	retires := sim.world.retiresCompletedSecrets(d.Outdated) && sim.world.CompletedHash != d.Effective
 	if !retires || sim.describedRetirement {
 		return nil
 	}
 
 	sim.describedRetirement = true
 	old := "the last completed rollout"
-	if isKnownValue(sim.world.completedHash()) {
-		old = "payload " + sim.world.completedHash()
+	if isKnownValue(sim.world.CompletedHash) {
+		old = "payload " + sim.world.CompletedHash
 	}
 
 	when := "two hours after that reconcile"
-	s, ok := sim.pool.Secret(TokenSecret, sim.world.completedHash())
-	if ok && s.hasExpiry() && !s.Expires.IsZero() {
+	s, ok := sim.pool.Secret(TokenSecret, sim.world.CompletedHash)
+	if ok && s.HasExpiry && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
 
@@ -161,7 +161,7 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 
 // abandonedPayloadNote mentions the cleanup after an unfinished rollout that the edit supersedes, or is "".
 func (sim *simulator) abandonedPayloadNote(d Decision) string {
-	deployed := sim.world.deployedHash()
+	deployed := sim.world.DeployedHash
 	abandoned := sim.world.deployedDiffersFromCompleted() && deployed != d.Effective
 	platformCleansUp := sim.world.Janitor
 	if abandoned && platformCleansUp && isKnownValue(deployed) {

@@ -34,7 +34,7 @@ func (w *possibleWorld) workloadWrites(dataSecretName, pool string) Gates {
 // request, so it writes the workload whenever that lacks the newest payload. The payload's hash includes
 // the version.
 func (w *possibleWorld) singleHashWorkloadWrites(dataSecretName, pool string) Gates {
-	writes := dataSecretName != SecretName(UserDataSecret, pool, w.currentHash())
+	writes := dataSecretName != SecretName(UserDataSecret, pool, w.CurrentHash)
 	return Gates{Version: AnswerOf(writes && w.workloadLacksRequestedVersion()), Config: AnswerOf(writes), Revert: No}
 }
 
@@ -52,7 +52,7 @@ func (g Gates) merge(o Gates) Gates {
 
 // predictWorkloadWrites returns the gates on which all guesses agree. The others are Unknown.
 func predictWorkloadWrites(p *Pool, possible []*possibleWorld) Gates {
-	if !p.managesMachines() {
+	if !p.ManagesMachines {
 		return uniformGates(No)
 	}
 	var out Gates // merging into the zero value gives the other gates
@@ -69,20 +69,20 @@ func bootstrapReference(p *Pool, w *possibleWorld) string {
 	if p.Workload != nil {
 		return p.Workload.Reference
 	}
-	if w.deployedHash() == "" {
+	if w.DeployedHash == "" {
 		return ""
 	}
-	return SecretName(UserDataSecret, p.Name, w.deployedHash())
+	return SecretName(UserDataSecret, p.Name, w.DeployedHash)
 }
 
 // willSwitchTemplate returns whether the machine template is about to be switched. The template's name
 // has a hash that cannot be computed from outside, so the target is read from the condition's message.
 func willSwitchTemplate(p *Pool) Answer {
-	c, ok := p.upToDateCondition(UpdatingTemplate)
+	c, ok := p.Current(UpdatingTemplate)
 	if !ok {
 		// The condition is missing or stale. If UpdatingConfig is current and nothing stops the operator, it
 		// has reconciled the present spec, and would have reported a new template.
-		if _, sawSpec := p.upToDateCondition(UpdatingConfig); sawSpec && !p.isPausedOrBlocked() {
+		if _, sawSpec := p.Current(UpdatingConfig); sawSpec && !p.isPausedOrBlocked() {
 			return No
 		}
 		return Unknown

@@ -5,13 +5,12 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Headline summarizes an explained pool in a few sentences: what blocks the operator, what the rollout
 // state means, the health of the machines, and how recent this information is.
 func (p *Pool) Headline() string {
-	text := p.blockPrefix() + p.stateSentence() + " " + health.Headline(p.Health().Assessment)
+	text := p.blockPrefix() + p.stateSentence() + " " + p.Health().Assessment.Headline
 	return strings.TrimSpace(text) + p.pauseSuffix() + p.freshnessSuffix()
 }
 
@@ -42,7 +41,7 @@ func (p *Pool) pauseSuffix() string {
 func (p *Pool) freshnessSuffix() string {
 	lastReconcile := p.Pass
 	switch {
-	case p.isDeletingOrUnsupported():
+	case p.IsDeletingOrUnsupported():
 		return "" // a deleted or unsupported pool has no rollout state that could be stale
 	case lastReconcile.laterEdit() != "":
 		return " " + capitalize(lastReconcile.laterEdit()) + "."
@@ -58,7 +57,7 @@ func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:
 // EffectiveHash is the one whose Secrets the HyperShift operator maintains, and Hashes.Deployed is the one
 // that new machines boot with.
 func (p *Pool) stateSentence() string {
-	if p.hasNoSecretsYet && !p.isDeletingOrUnsupported() {
+	if p.hasNoSecretsYet && !p.IsDeletingOrUnsupported() {
 		return "The pool gets its first Secrets and machines."
 	}
 
@@ -88,7 +87,7 @@ func (p *Pool) steadySentence() string {
 	switch {
 	case p.Rollout.Active == Yes:
 		return fmt.Sprintf("Machines are rolling back to payload %s of the last completed rollout, although no condition shows an update.", hash)
-	case p.WorkloadExists == No && p.managesMachines(): // its MachineDeployment or MachineSet is gone
+	case p.WorkloadExists == No && p.ManagesMachines: // its MachineDeployment or MachineSet is gone
 		return fmt.Sprintf("No change was requested, but %s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), hash)
 	case p.Health().Headline() != "", p.hasWorkLeft(): // "Nothing is pending" would contradict the health
 		return fmt.Sprintf("The nodes have the newest payload, %s.", hash)

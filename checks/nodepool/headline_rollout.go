@@ -17,7 +17,7 @@ func (p *Pool) rolloutSentence() string {
 	reverted := p.State == WillRoll && specMatchesLastCompletion
 	switchesTemplate := p.Gates.PlatformTemplate == Yes
 	switch {
-	case !p.managesMachines():
+	case !p.ManagesMachines:
 		return "A change was requested. HyperShift manages no machines on this platform, so the next reconcile only records the change."
 	case p.State == SupersededRollout:
 		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, targetPayload)

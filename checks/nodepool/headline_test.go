@@ -27,7 +27,7 @@ func TestRolloutSentence(t *testing.T) {
 		"workload may be there": {WillRoll, Yes, Unknown, "c", config, "A change was requested"},
 		"another release":       {Rolling, Yes, Yes, "c", none, "rolling to payload h of release 4.19.0."},
 	} {
-		p := &Pool{Automated: true}
+		p := &Pool{ManagesMachines: true}
 		p.State, p.Outdated, p.WorkloadExists, p.Gates, p.EffectiveHash = c.state, c.outdated, c.exists, c.gates, "h"
 		p.Hashes.Completed, p.Hashes.Deployed = knownFact(c.completed, ""), knownFact("d", "")
 		p.Versions = Versions{Requested: knownFact("4.19.0", ""), Completed: knownFact("4.18.5", "")}
@@ -68,7 +68,7 @@ func TestKindOfChange(t *testing.T) {
 
 func TestSettledSentence(t *testing.T) {
 	for exists, want := range map[Answer]string{Yes: "Nothing is pending", No: "but MachineDeployment/ is missing"} {
-		p := &Pool{Automated: true}
+		p := &Pool{ManagesMachines: true}
 		p.WorkloadExists = exists
 		assert.Contains(t, p.steadySentence(), want)
 	}
@@ -76,7 +76,7 @@ func TestSettledSentence(t *testing.T) {
 
 func TestWhyNothingIsOutdated(t *testing.T) {
 	assert.Contains(t, (&Pool{}).explainOutdated(No, nil), "no new release, configuration")
-	assert.Contains(t, (&Pool{}).explainOutdated(Yes, []*possibleWorld{{World: World{Generation: GenerationB, V: "a"}}}), "requested version")
+	assert.Contains(t, (&Pool{}).explainOutdated(Yes, []*possibleWorld{{World: World{Generation: GenerationB, RequestedVersion: "a"}}}), "requested version")
 }
 
 func TestWhetherMachinesRoll(t *testing.T) {

@@ -46,7 +46,7 @@ func (p *Pool) healthObjects() health.Input {
 		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
 	inPlace := p.inPlaceUpdate()
-	if p.managesMachines() {
+	if p.ManagesMachines {
 		in.Manager = health.MachineSets
 		in.Counts = p.machineCounts(inPlace)
 	}

@@ -35,7 +35,7 @@ func (p *Pool) isPayloadCertain() bool { return p.EffectiveHash != "" && p.State
 // InvalidPayload returns the ValidGeneratedPayload condition if it is current and reports an invalid
 // configuration. The rejected payload has a token Secret, so the operator needs it in every state.
 func (p *Pool) InvalidPayload() (Condition, bool) {
-	c, ok := p.upToDateCondition(ValidPayload)
+	c, ok := p.Current(ValidPayload)
 	invalid := !c.True() && c.Reason == "InvalidConfig"
 	return c, ok && invalid
 }

@@ -7,7 +7,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 func (p *Pool) pendingWork() health.Work {
 	rollout := p.Rollout
 	switch {
-	case !p.managesMachines():
+	case !p.ManagesMachines:
 		return health.NoWork
 	case p.isNew() && rollout.Complete != Yes: // first machines replace nothing
 		return health.Scaling

@@ -66,7 +66,7 @@ func (p *Pool) rebootingMachines(update health.InPlaceUpdate) []*Machine {
 func (p *Pool) updateReportedAt() time.Time {
 	var first time.Time
 	for _, typ := range []string{UpdatingVersion, UpdatingConfig} {
-		if c, _ := p.upToDateCondition(typ); c.True() && (first.IsZero() || c.Changed.Before(first)) {
+		if c, _ := p.Current(typ); c.True() && (first.IsZero() || c.Changed.Before(first)) {
 			first = c.Changed
 		}
 	}

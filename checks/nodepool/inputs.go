@@ -33,25 +33,25 @@ func (w *World) set(input operatorInput, value string) { *w.field(input) = value
 func (w *World) field(input operatorInput) *string {
 	switch input {
 	case inputCurrentHash:
-		return &w.H
+		return &w.CurrentHash
 	case inputDeployedHash:
-		return &w.D
+		return &w.DeployedHash
 	case inputCompletedHash:
-		return &w.C
+		return &w.CompletedHash
 	case inputRequestedVersion:
-		return &w.V
+		return &w.RequestedVersion
 	case inputDeployedVersion:
-		return &w.DV
+		return &w.DeployedVersion
 	case inputCompletedVersion:
-		return &w.S
+		return &w.CompletedVersion
 	case inputRolloutHash:
-		return &w.R
+		return &w.RolloutHash
 	case inputWorkloadTarget:
 		return &w.Target
 	case inputInProgress:
 		return &w.InProgress
 	case inputRequestedConfigHash:
-		return &w.Rw
+		return &w.RequestedConfigHash
 	case inputBaseline:
 		return &w.Baseline
 	}

@@ -103,7 +103,7 @@ func (l *linker) linkCluster(p *Pool) {
 	if p.HostedCluster != nil && !hasDuplicateKeys(p.HostedCluster) {
 		p.ClusterPlatform = cmp.Or(p.HostedCluster.Find("spec", "platform", "type").Text(), p.Platform)
 	}
-	p.Automated = p.Platform != "None" && !l.isUserProvisioned(p)
+	p.ManagesMachines = p.Platform != "None" && !l.isUserProvisioned(p)
 }
 
 // isUserProvisioned reports whether the pool is on IBM Cloud with machines that the user creates (UPI).

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Machine is a Machine of a pool.
@@ -45,14 +44,6 @@ func ownerName(o *model.Object, kind string) (name string, ok bool) {
 		}
 	}
 	return "", false
-}
-
-// Drain finds the condition that says that the machine waits for a drain, in
-// either API shape: DrainingSucceeded False of v1beta1, also below
-// status.deprecated, or Deleting True with reason DrainingNode of v1beta2.
-func (m *Machine) Drain() (Condition, bool) {
-	c, ok := health.Draining(m.Object)
-	return Condition(c), ok
 }
 
 // Startup is how long a machine may take to become a node before it counts as blocking the rollout. It

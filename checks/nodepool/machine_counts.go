@@ -78,7 +78,7 @@ func (p *Pool) machinesSeen() int {
 	n := len(p.Machines)
 	for _, typ := range []string{"AllMachinesReady", "AllNodesHealthy"} {
 		if c, _ := p.Conditions.Get(typ); c.False() {
-			n = max(n, conditions.MachineCountInMessage(health.Condition(c)))
+			n = max(n, conditions.MachineCountInMessage(c))
 		}
 	}
 	return n

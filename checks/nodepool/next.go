@@ -33,7 +33,7 @@ func nextActions(p *Pool) []string {
 }
 
 func stateActions(p *Pool) []string {
-	if p.hasNoSecretsYet && !p.isDeletingOrUnsupported() {
+	if p.hasNoSecretsYet && !p.IsDeletingOrUnsupported() {
 		return []string{"The operator creates the pool's first Secrets, from which its machines boot."}
 	}
 
@@ -116,7 +116,7 @@ func steadyActions(p *Pool) []string {
 		}
 	}
 
-	if p.WorkloadExists == No && p.managesMachines() {
+	if p.WorkloadExists == No && p.ManagesMachines {
 		return []string{"The next reconcile recreates " + p.WorkloadName() + " with payload " + hashText(p.EffectiveHash) + "."}
 	}
 	if p.hasWorkLeft() {
@@ -143,7 +143,7 @@ func driftActions(p *Pool) []string {
 	}
 
 	out := []string{"No node is replaced, because only HyperShift itself changed the payload. New machines still get payload " + hashText(p.EffectiveHash) + "."}
-	if p.WorkloadExists == No && p.managesMachines() {
+	if p.WorkloadExists == No && p.ManagesMachines {
 		out = append(out, "The next reconcile recreates "+p.WorkloadName()+" with that payload.")
 	}
 	return append(out, "The postponed change rolls out with the next change to the pool's configuration or release.")
@@ -151,7 +151,7 @@ func driftActions(p *Pool) []string {
 
 // rolloutActions describes the next steps for the states in which a change was requested.
 func rolloutActions(p *Pool) []string {
-	if !p.managesMachines() {
+	if !p.ManagesMachines {
 		return []string{"HyperShift manages no machines on this platform, so the next reconcile records the new version and hashes at once."}
 	}
 

@@ -37,7 +37,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 // repair. The fault is then advisory: it is reported, but does not change the pool's health.
 func (p *Pool) blockFault(b Block) health.Fault {
 	pool, awaited := p.Object, p.awaitedUpgrade(b)
-	c := health.Condition(b.Condition)
+	c := b.Condition
 	editedSince, onlyPredicted := b.Over, b.Ahead
 	f := health.Fault{
 		Step: health.OperatorReconcile, Object: pool, Condition: c, Advisory: editedSince, AwaitedUpgrade: awaited,
@@ -85,7 +85,7 @@ func (p *Pool) inPlaceFault() (health.Fault, bool) {
 	}
 
 	if c, failed := p.InPlaceFailure(); failed {
-		f.Condition = health.Condition(c)
+		f.Condition = c
 		f.Quoted = cmp.Or(f.Quoted, &health.Problem{Object: p.Object, At: c.Value, Message: cmp.Or(c.Message, c.Reason)})
 	}
 	return f, f.Quoted != nil

@@ -82,8 +82,8 @@ func (o *operator) rw() string      { return digest("r", o.config) }
 // world is the truth.
 func (o *operator) world() World {
 	return World{
-		Generation: o.generation, H: o.h(), D: referenceHash(o.reference), C: o.c, V: o.version(), DV: o.deployed, S: o.s,
-		R: o.rollout(), Target: o.wt, InProgress: o.ip, Rw: o.rw(), Baseline: o.crc,
+		Generation: o.generation, CurrentHash: o.h(), DeployedHash: referenceHash(o.reference), CompletedHash: o.c, RequestedVersion: o.version(), DeployedVersion: o.deployed, CompletedVersion: o.s,
+		RolloutHash: o.rollout(), Target: o.wt, InProgress: o.ip, RequestedConfigHash: o.rw(), Baseline: o.crc,
 		CompletedKey: o.completed, Workload: o.exists, Janitor: true, machines: machines{Moving: o.exists && !o.done},
 	}
 }
@@ -132,7 +132,7 @@ func (o *operator) janitor() {
 	w := o.world()
 	for name, s := range o.secrets {
 		hash := referenceHash("x-" + name)
-		ok := hash == w.H || (o.generation != GenerationA && (hash == w.C || hash == w.D))
+		ok := hash == w.CurrentHash || (o.generation != GenerationA && (hash == w.CompletedHash || hash == w.DeployedHash))
 		switch {
 		case ok:
 		case strings.HasPrefix(name, "token-"):
@@ -159,7 +159,7 @@ func (o *operator) pass() {
 	}
 	w := o.world()
 	outdated := w.isOutdated()
-	if outdated && o.c != "" && (o.generation == GenerationA || o.crc != "" || o.c != w.D) {
+	if outdated && o.c != "" && (o.generation == GenerationA || o.crc != "" || o.c != w.DeployedHash) {
 		if t := o.secrets[SecretName(TokenSecret, "workers", o.c)]; t != nil {
 			t.marked = true
 		}
@@ -176,7 +176,7 @@ func (o *operator) pass() {
 		o.workDual(effective)
 	}
 	// A completion that no condition announced shows in the next pass only.
-	o.unsettled = o.c != w.C && !o.conditions[UpdatingConfig].status && !o.conditions[UpdatingVersion].status
+	o.unsettled = o.c != w.CompletedHash && !o.conditions[UpdatingConfig].status && !o.conditions[UpdatingVersion].status
 }
 
 func (o *operator) set(typ string, status bool, message string) {
@@ -218,7 +218,7 @@ func (o *operator) seed() {
 	if legacy {
 		o.crc = o.rw()
 	}
-	inFlight := o.exists && (w.D != o.c || o.s != o.deployed)
+	inFlight := o.exists && (w.DeployedHash != o.c || o.s != o.deployed)
 	if o.generation != GenerationC || !inFlight {
 		return
 	}
@@ -244,26 +244,26 @@ func (o *operator) workSingle(effective string) {
 func (o *operator) workDual(effective string) {
 	w := o.world()
 	request := w.recordedRequest()
-	gate := w.V != w.DV || w.Rw != w.Baseline || (request != "" && request != w.R)
+	gate := w.RequestedVersion != w.DeployedVersion || w.RequestedConfigHash != w.Baseline || (request != "" && request != w.RolloutHash)
 	if gate && o.r.IntN(8) == 0 {
 		return // the write failed: nothing of it is kept
 	}
 	target := SecretName(UserDataSecret, "workers", effective)
-	changed := !o.exists || w.V != w.DV || o.reference != target
+	changed := !o.exists || w.RequestedVersion != w.DeployedVersion || o.reference != target
 	if gate {
 		if o.generation == GenerationC {
-			o.wt = w.R
+			o.wt = w.RolloutHash
 		}
 		if o.r.IntN(10) > 0 { // else the NodePool's patch is lost
-			o.ip = w.R
+			o.ip = w.RolloutHash
 		}
 	}
 	if gate && changed {
-		o.exists, o.done, o.reference, o.deployed = true, false, target, w.V
+		o.exists, o.done, o.reference, o.deployed = true, false, target, w.RequestedVersion
 		return
 	}
 	if o.done {
-		o.s, o.c, o.cc, o.crc, o.ip, o.completed = w.V, w.D, o.hw(), w.Rw, "", true
+		o.s, o.c, o.cc, o.crc, o.ip, o.completed = w.RequestedVersion, w.DeployedHash, o.hw(), w.RequestedConfigHash, "", true
 	}
 }
 
@@ -297,8 +297,8 @@ func (o *operator) returned() bool {
 // so the report names that state, and mentions this possibility.
 func (o *operator) driftedAgain() bool {
 	w := o.world()
-	completedToken := o.secrets[SecretName(TokenSecret, "workers", w.C)]
-	return Decide(w).State == ManagementDrift && w.D != w.C && completedToken != nil && !completedToken.marked
+	completedToken := o.secrets[SecretName(TokenSecret, "workers", w.CompletedHash)]
+	return Decide(w).State == ManagementDrift && w.DeployedHash != w.CompletedHash && completedToken != nil && !completedToken.marked
 }
 
 // dump writes the objects, leaving out what hide says.

@@ -11,7 +11,7 @@ import (
 // payloadActions says what a rollout changes on the nodes.
 func payloadActions(p *Pool) []string {
 	result := p.Payload
-	if result.From == "" || p.isDeletingOrUnsupported() {
+	if result.From == "" || p.IsDeletingOrUnsupported() {
 		return nil
 	}
 	parts := lists.Map(result.Difference, ChangeText)

@@ -19,7 +19,7 @@ import (
 //
 // Operator builds differ in how they form the suffix, so each known formula is tried.
 func hashNotes(p *Pool) []string {
-	if p.HostedCluster == nil || p.isDeletingOrUnsupported() {
+	if p.HostedCluster == nil || p.IsDeletingOrUnsupported() {
 		return nil
 	}
 

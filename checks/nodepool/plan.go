@@ -31,7 +31,7 @@ func (p *Pool) rolloutStage() health.Stage {
 	switchesPayload := p.WillWrite() == Yes && !p.Hashes.Deployed.Is(p.EffectiveHash)
 
 	switch {
-	case !p.managesMachines(), p.Rolls() == No:
+	case !p.ManagesMachines, p.Rolls() == No:
 		return health.NoRollout
 	case p.Rolls() == Unknown:
 		return health.StageUnknown

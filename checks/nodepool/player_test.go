@@ -10,11 +10,11 @@ import (
 // is deployed.
 func TestPassOfANewRelease(t *testing.T) {
 	w := World{
-		Generation: GenerationB, Workload: true, CompletedKey: true, H: "h", D: "c", C: "c",
-		V: "4.19.0", DV: "4.18.5", S: "4.18.5", Rw: "w", Baseline: "w",
+		Generation: GenerationB, Workload: true, CompletedKey: true, CurrentHash: "h", DeployedHash: "c", CompletedHash: "c",
+		RequestedVersion: "4.19.0", DeployedVersion: "4.18.5", CompletedVersion: "4.18.5", RequestedConfigHash: "w", Baseline: "w",
 	}
 	migrated, moving := w, w
-	migrated.Baseline, moving.Baseline, moving.D = "", "", "d"
+	migrated.Baseline, moving.Baseline, moving.DeployedHash = "", "", "d"
 	for name, v := range map[string]struct {
 		World
 		retires bool

@@ -30,9 +30,9 @@ type Pool struct {
 	Platform, ClusterPlatform string
 	// UpgradeType is "Replace" or "InPlace".
 	UpgradeType string
-	// Automated is false on platforms without machines (None, IBM Cloud UPI):
+	// ManagesMachines is false on platforms without machines (None, IBM Cloud UPI):
 	// such a pool has no workload.
-	Automated bool
+	ManagesMachines bool
 
 	// Workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool. It is nil if the
 	// input lacks it.
@@ -94,8 +94,6 @@ func (p *Pool) inputHasAllSecrets() bool { return p.Has.Secrets }
 
 // inputHasAllWorkloads reports the same for the pool's MachineDeployment or MachineSet.
 func (p *Pool) inputHasAllWorkloads() bool { return p.Has.Workload }
-
-func (p *Pool) managesMachines() bool { return p.Automated }
 
 func (p *Pool) hashesTrustBundleContents() bool { return ContentCounts(p.Object) }
 
@@ -170,8 +168,5 @@ func (p *Pool) workloadKind() model.GroupKind {
 	return MachineDeploymentKind
 }
 
-// Ended reports whether the pool has no rollout state, because it is being deleted or its operator is
-// unsupported.
-func (p *Pool) Ended() bool { return p.isDeletingOrUnsupported() }
-
-func (p *Pool) isDeletingOrUnsupported() bool { return p.Deleting() || p.State == Unsupported }
+// IsDeletingOrUnsupported reports whether the pool has no rollout state.
+func (p *Pool) IsDeletingOrUnsupported() bool { return p.Deleting() || p.State == Unsupported }

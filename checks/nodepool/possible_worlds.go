@@ -33,7 +33,7 @@ func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
 			visit(w)
 			return
 		}
-		platformHasNoMachines := !p.managesMachines()
+		platformHasNoMachines := !p.ManagesMachines
 		w.None = platformHasNoMachines
 		w.Rewrite = rewrites
 		for _, machinesAreRolling := range rollingStates {

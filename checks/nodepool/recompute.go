@@ -68,7 +68,7 @@ func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 // UpdatingConfig is False, that is the completed payload. During an update, the operator ends the condition's
 // message with the hash of the target configuration, so each token Secret is tried against that hash.
 func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.RolloutInputs, completed tokenPayload) (tokenPayload, bool) {
-	updating, ok := p.upToDateCondition(UpdatingConfig)
+	updating, ok := p.Current(UpdatingConfig)
 	switch {
 	case !ok:
 		return tokenPayload{}, false

@@ -22,7 +22,7 @@ func requestedVersion(p *Pool) Fact {
 }
 
 func versionFromCondition(p *Pool) (Fact, bool) {
-	c, ok := p.upToDateCondition(UpdatingVersion)
+	c, ok := p.Current(UpdatingVersion)
 	if !ok || !c.True() {
 		return Fact{}, false
 	}
@@ -99,7 +99,7 @@ func (p *Pool) RequestedVersion() Fact {
 		return f
 	}
 
-	c, current := p.upToDateCondition(UpdatingVersion)
+	c, current := p.Current(UpdatingVersion)
 	if !current || c.Reason == InPlaceFailed {
 		return f
 	}

@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 // costOfResuming continues the advice to end a pause or to repair a blocked pool. It is empty if nothing
 // waits to roll. A pause often holds back an upgrade, which its end then starts.
 func (p *Pool) costOfResuming() string {
-	if p.Outdated == No || !p.managesMachines() {
+	if p.Outdated == No || !p.ManagesMachines {
 		return ""
 	}
 

@@ -18,13 +18,13 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 	const noCleanup = ", and the operator does not clean up old Secrets on this platform"
 
 	switch {
-	case s.hasHash(w.deployedHash()):
+	case s.hasHash(w.DeployedHash):
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case sp.useOf(s).needed == Yes:
 		return secretOutcome{Fate: Kept, because: "a Machine or MachineSet references this Secret" + noCleanup}
 	case isOfTrackedPayload(s, w):
 		return secretOutcome{Fate: Kept, because: "this Secret belongs to the pool's newest or last completed payload" + noCleanup}
-	case s.role == UserDataSecret && s.hasHash(w.completedHash()):
+	case s.role == UserDataSecret && s.hasHash(w.CompletedHash):
 		return secretOutcome{Fate: Kept, because: "the machines that the rollout replaces have booted with this Secret" + noCleanup}
 	case sp.useOf(s).needed == Unknown:
 		return secretOutcome{Fate: UnknownFate, because: "the operator does not clean up old Secrets on this platform, and the input may lack a Machine or MachineSet that needs this Secret"}
@@ -41,7 +41,7 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 // operator tracks, and removes any other when that Secret next changes.
 func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.hasHash(w.deployedHash()) && isOfTrackedPayload(s, w):
+	case s.hasHash(w.DeployedHash) && isOfTrackedPayload(s, w):
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case isOfTrackedPayload(s, w):
 		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of this payload, because it is the pool's newest or last completed one"}
@@ -54,10 +54,10 @@ func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secr
 // isOfTrackedPayload reports whether the operator still knows the Secret's payload. Every operator knows the
 // current one. Newer operators, which record a rollout hash, also know the completed and the deployed one.
 func isOfTrackedPayload(s secretRef, w *possibleWorld) bool {
-	if s.hasHash(w.currentHash()) {
+	if s.hasHash(w.CurrentHash) {
 		return true
 	}
 
-	isCompletedOrDeployed := s.hasHash(w.completedHash()) || s.hasHash(w.deployedHash())
+	isCompletedOrDeployed := s.hasHash(w.CompletedHash) || s.hasHash(w.DeployedHash)
 	return isCompletedOrDeployed && w.operatorHasRolloutHash()
 }

@@ -62,7 +62,7 @@ func (p *Pool) countUpdatedByTemplate() *int {
 
 func rolloutWithoutWorkload(p *Pool) Rollout {
 	switch {
-	case !p.managesMachines():
+	case !p.ManagesMachines:
 		return Rollout{Active: No, Complete: Yes, Because: "platform " + p.Platform + " has no machines to replace"}
 	case p.inputHasAllWorkloads():
 		return Rollout{Active: No, Complete: No, Because: p.WorkloadName() + " does not exist"}
@@ -113,7 +113,7 @@ func (p *Pool) inferRolloutFromConditions() {
 	if !p.Hashes.Completed.Set() { // No rollout has ever completed.
 		return // a new pool's first machines are not a rollout
 	}
-	if c, _ := p.upToDateCondition(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {
+	if c, _ := p.Current(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {
 		p.Rollout.Active = Yes
 	}
 

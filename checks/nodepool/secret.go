@@ -50,10 +50,10 @@ type Secret struct {
 	Created time.Time
 	// Rotated is when the token was last generated, or zero.
 	Rotated time.Time
-	// Marked is true if the token has an expiry annotation. Expires is its time; it is zero if the
+	// HasExpiry is true if the token has an expiry annotation. Expires is its time; it is zero if the
 	// annotation is unreadable, which counts as expired.
-	Marked  bool
-	Expires time.Time
+	HasExpiry bool
+	Expires   time.Time
 }
 
 // newSecret reads a token or user-data Secret. It returns false for other Secrets, such as the copies
@@ -74,7 +74,7 @@ func newSecret(o *model.Object, pool string) (*Secret, bool) {
 	}
 	s.Rotated = o.Get("metadata", "annotations", AnnotationRotated).Time()
 	if v := o.Get("metadata", "annotations", AnnotationExpiry); v.Exists() && s.Role == TokenSecret {
-		s.Marked = true
+		s.HasExpiry = true
 		s.Expires = v.Time()
 	}
 	return s, true
@@ -82,12 +82,10 @@ func newSecret(o *model.Object, pool string) (*Secret, bool) {
 
 func (s *Secret) isToken() bool { return s.Role == TokenSecret && s.Hash != "" }
 
-func (s *Secret) hasExpiry() bool { return s.Marked }
-
-func (s *Secret) isUnexpiringToken() bool { return s.isToken() && !s.Marked }
+func (s *Secret) isUnexpiringToken() bool { return s.isToken() && !s.HasExpiry }
 
 // Expired reports whether the token's expiry time has been reached.
-func (s *Secret) Expired(now time.Time) bool { return s.Marked && !now.Before(s.Expires) }
+func (s *Secret) Expired(now time.Time) bool { return s.HasExpiry && !now.Before(s.Expires) }
 
 // Data returns the decoded value of a key and whether it is readable: not
 // absent, not elided by a dump tool and valid base64. The value may be secret:

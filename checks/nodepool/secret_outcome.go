@@ -57,7 +57,7 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
 	case sp.pool.inputHasAllSecrets():
 		return secretOutcome{Fate: Created, because: "this Secret does not exist yet, and the operator creates it at the next reconcile"}
-	case w.Effective == w.deployedHash(), w.Effective == w.completedHash(): // It was in use, so it probably exists.
+	case w.Effective == w.DeployedHash, w.Effective == w.CompletedHash: // It was in use, so it probably exists.
 		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
 	}
 	return secretOutcome{Fate: Created, because: "the operator creates this Secret at the next reconcile if it is missing"}
@@ -66,8 +66,8 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 // outcomeIfAbsent handles a Secret of the deployed or completed payload that the input lacks. Unless the
 // input has all Secrets, it assumes that the Secret exists.
 func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
-	ofDeployedPayload := s.hasHash(w.deployedHash())
-	ofCompletedPayload := s.hasHash(w.completedHash())
+	ofDeployedPayload := s.hasHash(w.DeployedHash)
+	ofCompletedPayload := s.hasHash(w.CompletedHash)
 
 	switch {
 	case sp.pool.inputHasAllSecrets() && ofDeployedPayload:
@@ -98,7 +98,7 @@ func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secret
 // isRetiredByReconcile reports whether a requested change makes the operator expire or delete s.
 func (sp secretPredictor) isRetiredByReconcile(s secretRef, w *possibleWorld) bool {
 	hasUnfinishedChange := w.Outdated
-	return s.hasHash(w.completedHash()) && w.retiresCompletedSecrets(hasUnfinishedChange)
+	return s.hasHash(w.CompletedHash) && w.retiresCompletedSecrets(hasUnfinishedChange)
 }
 
 func (sp secretPredictor) isRetainedByPlatform(s secretRef) bool {

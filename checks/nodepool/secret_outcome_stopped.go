@@ -3,7 +3,7 @@ package nodepool
 // outcomeWhileStopped applies while reconciles stop before they write Secrets. Only the janitor and the
 // ignition server still act.
 func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
-	assumedToExist := s.hasHash(w.deployedHash()) && !sp.pool.inputHasAllSecrets()
+	assumedToExist := s.hasHash(w.DeployedHash) && !sp.pool.inputHasAllSecrets()
 	switch {
 	case !s.isInInput() && !assumedToExist:
 		return sp.outcomeIfAbsentWhileStopped(s, w)
@@ -21,8 +21,8 @@ func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) sec
 
 // outcomeIfAbsentWhileStopped handles a Secret that the input lacks, and that no reconcile will create.
 func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
-	needed := s.hasHash(w.deployedHash()) || s.hasHash(w.Effective)
-	mayExistUnseen := s.hasHash(w.completedHash()) && !sp.pool.inputHasAllSecrets()
+	needed := s.hasHash(w.DeployedHash) || s.hasHash(w.Effective)
+	mayExistUnseen := s.hasHash(w.CompletedHash) && !sp.pool.inputHasAllSecrets()
 	if needed && !mayExistUnseen {
 		return secretOutcome{Fate: Missing, because: "this Secret is needed, but is not created while " + sp.stop.Message}
 	}

@@ -17,7 +17,7 @@ type secretRef struct {
 
 func (s secretRef) isInInput() bool { return s.observed != nil }
 
-func (s secretRef) hasExpiry() bool { return s.isInInput() && s.observed.hasExpiry() }
+func (s secretRef) hasExpiry() bool { return s.isInInput() && s.observed.HasExpiry }
 
 func (s secretRef) hasHash(hash string) bool { return hash != "" && s.hash == hash }
 
@@ -27,7 +27,7 @@ func secretsToPredict(p *Pool, possible []*possibleWorld) []secretRef {
 	out := lists.Map(p.Secrets, func(s *Secret) secretRef { return secretRef{s.Name, s.Role, s.Hash, s} })
 	var hashes []string
 	for _, w := range possible {
-		for _, h := range []string{w.Effective, w.deployedHash(), w.completedHash()} {
+		for _, h := range []string{w.Effective, w.DeployedHash, w.CompletedHash} {
 			if isKnownValue(h) && !slices.Contains(hashes, h) {
 				hashes = append(hashes, h)
 			}

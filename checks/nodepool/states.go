@@ -72,11 +72,11 @@ func secretState(w *World, outdated bool, ask recorder) State {
 func (w *World) effectiveHash(state State) string {
 	switch state {
 	case ManagementDrift, AdoptedRollout, ContinuedRollout:
-		return w.deployedHash()
+		return w.DeployedHash
 	case CompletedDrift:
-		return w.completedHash()
+		return w.CompletedHash
 	default:
-		return w.currentHash()
+		return w.CurrentHash
 	}
 }
 

@@ -110,14 +110,14 @@ func unknownInputs(p *Pool) []unknownInput {
 			description: "the payload and version in the pool's " + p.workloadKind().Kind,
 			id:          "workload",
 			missing:     !hashes.Deployed.Known,
-			valueIn:     func(w *World) string { return w.deployedHash() + "|" + w.deployedVersion() + "|" + w.Target },
+			valueIn:     func(w *World) string { return w.DeployedHash + "|" + w.DeployedVersion + "|" + w.Target },
 			howToGet:    p.getWorkloadCommand,
 		},
 		{
 			description: "the hash of the last completed rollout",
 			id:          "conditions",
 			missing:     !hashes.Completed.Known,
-			valueIn:     (*World).completedHash,
+			valueIn:     func(w *World) string { return w.CompletedHash },
 			howToGet:    p.getPoolCommand,
 		},
 		{
@@ -131,14 +131,14 @@ func unknownInputs(p *Pool) []unknownInput {
 			description: "the version of the last completed rollout",
 			id:          "conditions",
 			missing:     !versions.Completed.Known,
-			valueIn:     (*World).completedVersion,
+			valueIn:     func(w *World) string { return w.CompletedVersion },
 			howToGet:    p.getPoolCommand,
 		},
 		{
 			description: "the version of the release image",
 			id:          "release-version",
 			missing:     !versions.Requested.Known,
-			valueIn:     (*World).requestedVersion,
+			valueIn:     func(w *World) string { return w.RequestedVersion },
 			howToGet: func() string {
 				return shell.Command("oc adm release info %s -o jsonpath={.metadata.version}, then pass --assume %s:%s=VERSION", p.ReleaseImage(), p.Name, string(KeyVersion))
 			},
@@ -147,21 +147,21 @@ func unknownInputs(p *Pool) []unknownInput {
 			description: "the hash of the newest payload",
 			id:          currentHashID,
 			missing:     !hashes.Current.Known,
-			valueIn:     (*World).currentHash,
+			valueIn:     func(w *World) string { return w.CurrentHash },
 			howToGet:    howToGetHash,
 		},
 		{
 			description: "the hash of the pool's settings without the version",
 			id:          rolloutHashID,
 			missing:     !hashes.RolloutWithoutVersion.Known,
-			valueIn:     (*World).requestedConfigHash,
+			valueIn:     func(w *World) string { return w.RequestedConfigHash },
 			howToGet:    howToGetHash,
 		},
 		{
 			description: "the hash of the pool's settings with the version",
 			id:          rolloutHashID,
 			missing:     !hashes.Rollout.Known,
-			valueIn:     (*World).rolloutHash,
+			valueIn:     func(w *World) string { return w.RolloutHash },
 			howToGet:    howToGetHash,
 		},
 	}

@@ -17,7 +17,7 @@ import (
 //     status.version to 4.18.6. So True proves nothing if its target is already recorded as completed.
 //   - A failed in-place upgrade is False, although it is unfinished.
 func conditionShowsUpdate(p *Pool, typ string) Answer {
-	c, ok := p.upToDateCondition(typ)
+	c, ok := p.Current(typ)
 	switch {
 	case !ok:
 		return Unknown
@@ -61,7 +61,7 @@ func conditionsShowVersionUpdate(p *Pool) bool {
 	if _, present := p.Conditions.Get(UpdatingVersion); present {
 		return conditionShowsUpdate(p, UpdatingVersion) == Yes
 	}
-	if _, operatorHasSeenSpec := p.upToDateCondition(UpdatingConfig); !operatorHasSeenSpec {
+	if _, operatorHasSeenSpec := p.Current(UpdatingConfig); !operatorHasSeenSpec {
 		return false
 	}
 	if p.assumption(KeyVersion).Known {

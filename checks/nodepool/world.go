@@ -7,38 +7,38 @@ import "strings"
 //
 // An edit of spec.config changes the hash of the nodes' ignition payload from aaaa to bbbb:
 //
-//	                       H (current)  D (deployed)  C (completed)
+//	                       CurrentHash  DeployedHash  CompletedHash
 //	after the edit         bbbb         aaaa          aaaa
 //	after deploy           bbbb         bbbb          aaaa
 //	after completeRollout  bbbb         bbbb          bbbb
 //
 // The workload is the MachineDeployment or MachineSet that the operator creates for the pool.
-// "" means absent. The short field names are released API, so the code uses accessors such as currentHash.
+// "" means absent.
 type World struct {
 	// Generation is the operator's design. The oldest, A, rolls nodes whenever the full hash changes. B rolls
 	// them only if the rollout hash does. C also records that hash on the workload, as Target.
 	Generation Generation
 
 	// Full hashes cover the whole ignition payload, and name its Secrets.
-	H string // current: the operator's Hash()
-	D string // deployed: in the workload's bootstrap.dataSecretName
-	C string // completed: annotation nodePoolCurrentConfigVersion
+	CurrentHash   string // the operator's Hash()
+	DeployedHash  string // in the workload's bootstrap.dataSecretName
+	CompletedHash string // annotation nodePoolCurrentConfigVersion
 
 	// Release versions.
-	V  string // requested: that of spec.release.image
-	DV string // deployed: on the workload
-	S  string // completed: status.version
+	RequestedVersion string // that of spec.release.image
+	DeployedVersion  string // on the workload
+	CompletedVersion string // status.version
 
 	// Rollout hashes cover only what users request.
-	R          string // current: the operator's RolloutHash()
-	Target     string // annotation nodePoolTargetRolloutConfig of the workload
-	InProgress string // annotation nodePoolInProgressRolloutConfig of the NodePool
+	RolloutHash string // the operator's RolloutHash()
+	Target      string // annotation nodePoolTargetRolloutConfig of the workload
+	InProgress  string // annotation nodePoolInProgressRolloutConfig of the NodePool
 
 	// Rollout hashes without the version.
-	Rw       string // current: the operator's RolloutHashWithoutVersion()
-	Baseline string // completed: annotation nodePoolCurrentRolloutConfig
+	RequestedConfigHash string // the operator's RolloutHashWithoutVersion()
+	Baseline            string // completed: annotation nodePoolCurrentRolloutConfig
 
-	// CompletedKey is true if the annotation of C is present, even if empty.
+	// CompletedKey is true if the annotation of CompletedHash is present, even if empty.
 	CompletedKey bool
 	// Workload is true if the pool's MachineDeployment or MachineSet exists.
 	Workload bool
@@ -70,24 +70,24 @@ func (w *World) workloadNeedsNoWrite() bool {
 // records which request that payload serves.
 func (w *World) deploy(hash string) {
 	w.set(inputDeployedHash, hash)
-	w.set(inputDeployedVersion, w.requestedVersion())
-	w.InProgress = w.rolloutHash()
+	w.set(inputDeployedVersion, w.RequestedVersion)
+	w.InProgress = w.RolloutHash
 	if w.Generation == GenerationC {
-		w.Target = w.rolloutHash()
+		w.Target = w.RolloutHash
 	}
 }
 
 // completeRollout does what the operator does once all nodes have the deployed payload.
 func (w *World) completeRollout() {
-	w.set(inputCompletedVersion, w.requestedVersion())
+	w.set(inputCompletedVersion, w.RequestedVersion)
 	w.InProgress = ""
 	w.Moving = false
 	w.CompletedKey = true
 	if w.operatorHasRolloutHash() {
-		w.set(inputCompletedHash, w.deployedHash())
-		w.Baseline = w.requestedConfigHash()
+		w.set(inputCompletedHash, w.DeployedHash)
+		w.Baseline = w.RequestedConfigHash
 	} else {
-		w.set(inputCompletedHash, w.currentHash())
+		w.set(inputCompletedHash, w.CurrentHash)
 	}
 }
 

@@ -1,7 +1,5 @@
 // Package policy generates ValidatingAdmissionPolicies from the rules that have a CEL expression, and
 // evaluates requests with them as the API server does.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package policy
 
 import (

@@ -107,8 +107,8 @@ type Verdict struct {
 	Judged bool
 	// Refusals are the messages of the validations that failed, in order.
 	Refusals []string
-	// ConditionCost and Cost are the CEL costs of the match conditions and of the rest.
-	ConditionCost, Cost int64
+	// Cost is the CEL cost of everything but the match conditions.
+	Cost int64
 }
 
 // Judge evaluates a request within the cost budgets of the API server. An error means that the API
@@ -119,11 +119,10 @@ func (p *Program) Judge(ctx context.Context, w Write) (Verdict, error) {
 		return v, nil
 	}
 
-	conditions, left, err := w.evaluate(ctx, p.matchConditions, celconfig.RuntimeCELCostBudgetMatchConditions)
+	conditions, _, err := w.evaluate(ctx, p.matchConditions, celconfig.RuntimeCELCostBudgetMatchConditions)
 	if err != nil {
 		return v, fmt.Errorf("conditions: %w", err)
 	}
-	v.ConditionCost = celconfig.RuntimeCELCostBudgetMatchConditions - left
 	for _, c := range conditions {
 		if c.EvalResult == types.False {
 			return v, nil

@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // comparedMachine is a Machine with the result of comparing it with the spec of its control plane.
@@ -22,7 +23,7 @@ type comparedMachine struct {
 // Machine's own UpToDate condition can still decide.
 func (p *Pool) compareControlPlaneMachine(machine *model.Object) comparedMachine {
 	differences, related := p.differencesFromControlPlane(machine)
-	condition := upToDateCondition(machine)
+	condition := Current(machine)
 	m := comparedMachine{object: machine, differences: differences, reportedUpToDate: answerOfCondition(condition)}
 	switch {
 	case len(differences) > 0, isUpdatingInPlace(machine):
@@ -93,7 +94,7 @@ func (p *Pool) compareKubeadmMachine(o *model.Object) ([]engine.Difference, rela
 		return nil, relatedUnknown
 	}
 
-	differences, err := engine.MatchMember(controlPlane, engine.Member{Machine: objectData(o), Config: objectData(config), Infra: objectData(infra)}, p.comparisonTime(o))
+	differences, err := engine.MatchMember(controlPlane, engine.Member{Machine: poolspec.DecodeObject(o), Config: poolspec.DecodeObject(config), Infra: poolspec.DecodeObject(infra)}, p.comparisonTime(o))
 	known := func(o *model.Object, gk model.GroupKind) bool { return o != nil || p.inputHasAll(gk) }
 	switch {
 	case err != nil, !known(config, kubeadmConfigKind), !known(infra, model.RefKind(ref)):

@@ -15,8 +15,6 @@
 //
 // The engine may be of another release than the controllers in the cluster, and may disagree with them.
 // A managed control plane, such as that of EKS, has no Machines.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package pools
 
 import (
@@ -141,18 +139,9 @@ const (
 
 // Reasons of a Block.
 const (
-	ByDrain          = health.ByDrain
-	ByInfrastructure = health.ByInfrastructure
-	ByBootstrap      = health.ByBootstrap
-	ByNode           = health.ByNode
-	ByPreflight      = health.ByPreflight
-	ByRemediation    = health.ByRemediation
-	ByHook           = health.ByHook
-	ByQuota          = health.ByQuota
-	ByUpdate         = health.ByUpdate
-	ByPause          = health.ByPause
-	BySelector       = health.BySelector
-	ByTopology       = health.ByTopology
+	ByHook     = health.ByHook
+	ByPause    = health.ByPause
+	ByTopology = health.ByTopology
 )
 
 // Block is an observed problem that blocks the pool's next step.

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Edits returns the changed spec fields between two versions of a pool, and the templates whose content
@@ -63,8 +64,8 @@ var templatePaths = [][]string{
 
 // dataInSameAPIVersion returns both objects as data, converted to v1beta2 if their API versions differ.
 func dataInSameAPIVersion(old, now *model.Object) (from, to engine.Object) {
-	from = objectData(old)
-	to = objectData(now)
+	from = poolspec.DecodeObject(old)
+	to = poolspec.DecodeObject(now)
 	if old.APIVersion == now.APIVersion {
 		return from, to
 	}

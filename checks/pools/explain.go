@@ -49,12 +49,12 @@ func (p *Pool) nextSteps() []string {
 	if len(a.Advice) > 0 {
 		return slices.Clone(a.Advice)
 	}
-	return append([]string{}, health.Next(a)...) // in JSON, null means unknown
+	return append([]string{}, a.Next...) // in JSON, null means unknown
 }
 
 // Headline says what the pool is doing, and names its worst problem if it has one.
 func (p *Pool) Headline() string {
-	headline := health.Headline(p.Health().Assessment)
+	headline := p.Health().Assessment.Headline
 	if p.comparison.isOfManagedControlPlane() {
 		headline += " " + p.providerVersionText()
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -50,7 +51,7 @@ func (p *Pool) findManualReplacementReason() string {
 		return ""
 	}
 	gk := model.RefKind(p.infrastructureRef())
-	state := provider.State{Object: objectData(p.infrastructurePool()), MachinePool: objectData(p.Object)}
+	state := provider.State{Object: poolspec.DecodeObject(p.infrastructurePool()), MachinePool: poolspec.DecodeObject(p.Object)}
 	return provider.MachinePool(gk.Group, gk.Kind).ManualReplacementReason(state)
 }
 

@@ -34,9 +34,9 @@ func (p *Pool) mayBeRollingBack(running []string) bool {
 	}, running, p.timer)
 }
 
-// upToDateCondition returns a Machine's condition UpToDate. That counts as True if Cluster API objects
+// Current returns a Machine's condition UpToDate. That counts as True if Cluster API objects
 // only to a kubelet that has the requested version.
-func upToDateCondition(machine *model.Object) conditions.Condition {
+func Current(machine *model.Object) conditions.Condition {
 	c := conditions.Of(machine).Get("UpToDate")
 	if kubelet.IsFalseMismatch(c) {
 		c.Status = "True"

@@ -4,10 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -27,7 +25,7 @@ func isStatusCurrent(o *model.Object) bool {
 func isDeleting(o *model.Object) bool { return conditions.IsDeleting(o) }
 
 func isUpdatingInPlace(m *model.Object) bool {
-	c := upToDateCondition(m)
+	c := Current(m)
 	inPlace := c.False() && c.Reason == "Updating"
 	return inPlace && !isDeleting(m)
 }
@@ -45,16 +43,6 @@ func newestObject(objects []*model.Object) *model.Object {
 func countWhere[E any](list []E, matches func(E) bool) int { return len(lists.Filter(list, matches)) }
 
 func createdAt(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }
-
-// objectData returns a whole object as plain data, or nil if it is nil or unreadable.
-func objectData(o *model.Object) engine.Object {
-	if o == nil {
-		return nil
-	}
-	out, _ := poolspec.Decode(o.Value)
-	object, _ := out.(engine.Object)
-	return object
-}
 
 func parseTime(text string) time.Time {
 	t, _ := time.Parse(time.RFC3339, text)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -13,10 +14,10 @@ import (
 // compareNonKubeadmMachine returns a Machine's differences from a control plane such as RKE2's or K3s's,
 // and whether the input had the objects that the comparison needs.
 func (p *Pool) compareNonKubeadmMachine(m *model.Object) ([]engine.Difference, relatedObjects) {
-	changes, complete := p.providerInfo().Outdated(objectData(p.Object), provider.Machine{
-		Machine: objectData(m),
-		Config:  objectData(p.resolveRef(m.Get("spec", "bootstrap", "configRef"))),
-		Infra:   objectData(p.resolveRef(m.Get("spec", "infrastructureRef"))),
+	changes, complete := p.providerInfo().Outdated(poolspec.DecodeObject(p.Object), provider.Machine{
+		Machine: poolspec.DecodeObject(m),
+		Config:  poolspec.DecodeObject(p.resolveRef(m.Get("spec", "bootstrap", "configRef"))),
+		Infra:   poolspec.DecodeObject(p.resolveRef(m.Get("spec", "infrastructureRef"))),
 	}, p.comparisonTime(m))
 	if p.reportedUpToDate(m) {
 		// Defaults of bootstrap configs vary between provider releases, so trust the running
@@ -56,7 +57,7 @@ func differenceOf(c provider.Change) engine.Difference {
 // reportedUpToDate reports whether the controller has seen the current spec and found a
 // Machine up to date.
 func (p *Pool) reportedUpToDate(m *model.Object) bool {
-	if c := upToDateCondition(m); c.Type != "" {
+	if c := Current(m); c.Type != "" {
 		return isStatusCurrent(p.Object) && c.True()
 	}
 	return isStatusCurrent(p.Object) && valueOrZero(p.reportedUpToDateCount()) == len(p.machines)

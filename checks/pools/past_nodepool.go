@@ -12,7 +12,7 @@ import (
 // workload.
 func PastOfNodePool(p *nodepool.Pool) Past {
 	switch {
-	case p.UpgradeType != "Replace" || !p.Automated:
+	case p.UpgradeType != "Replace" || !p.ManagesMachines:
 		return unknownPast("the pool's rollouts: in-place upgrades and platforms without machines keep no history")
 	case p.Workload == nil:
 		return unknownPast("the pool's rollouts, because the input has no " + p.WorkloadName())

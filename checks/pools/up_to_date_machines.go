@@ -23,7 +23,7 @@ func (p *Pool) upToDateByMachine() map[*model.Object]bool {
 
 		// guessUpToDateByVersion has compared only the versions, which can prove a Machine outdated, but no more.
 		hasOtherVersion := !p.comparison.upToDate[m] && runningVersionOf(m) != "" && p.wantedVersion() != ""
-		switch reported := upToDateCondition(m); {
+		switch reported := Current(m); {
 		case hasOtherVersion, reported.False():
 			answers[m] = false
 		case reported.True():

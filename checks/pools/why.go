@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -77,7 +78,7 @@ func (p *Pool) templateContentDifferences(path string, d engine.Difference) []st
 // contentDifferences returns only the paths in which two templates differ, because the values may be
 // secret.
 func contentDifferences(old, wanted *model.Object) []string {
-	list := engine.Differences("spec", objectData(old)["spec"], objectData(wanted)["spec"])
+	list := engine.Differences("spec", poolspec.DecodeObject(old)["spec"], poolspec.DecodeObject(wanted)["spec"])
 	return lists.Map(list, func(d engine.Difference) string { return d.Path })
 }
 

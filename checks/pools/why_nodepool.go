@@ -18,7 +18,7 @@ import (
 func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out := []Cause{}
 	hasEverRolledOut := p.Hashes.Completed.Set()
-	if p.Ended() || !hasEverRolledOut {
+	if p.IsDeletingOrUnsupported() || !hasEverRolledOut {
 		return out // creating a pool's first machines is not a rollout
 	}
 

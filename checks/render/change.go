@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -29,13 +28,10 @@ type Change struct {
 	Secret bool `json:"secret,omitempty"`
 	// OnlyWhiteSpace is true if the old and the new text have the same words.
 	OnlyWhiteSpace bool `json:"-"`
-
-	embedded
+	// HidesDocument is true if a hidden value is itself a YAML or JSON document, whose fields --open-embedded
+	// would compare one by one.
+	HidesDocument bool `json:"-"`
 }
-
-// embedded records that a hidden value is itself a YAML or JSON document, whose fields --open-embedded would
-// compare one by one. Change embeds it under this alias, so that it has no further exported field.
-type embedded = masking.Embedded
 
 // The kinds of change.
 const (
@@ -144,14 +140,14 @@ func (c *Change) setValues(before, after *Entry) {
 		c.hideValues()
 	}
 	if after != nil && after.Document { // Its value was dropped, so hideValues cannot recognize it.
-		c.embedded = masking.MarkEmbedded(true)
+		c.HidesDocument = true
 	}
 }
 
 // hideValues removes From and To, and records whether either was an embedded document.
 func (c *Change) hideValues() {
 	isDocument := func(value *string) bool { return value != nil && decodeEmbedded(*value) != nil }
-	c.embedded = masking.MarkEmbedded(isDocument(c.From) || isDocument(c.To))
+	c.HidesDocument = isDocument(c.From) || isDocument(c.To)
 	c.From = nil
 	c.To = nil
 	c.Secret = true

@@ -1,21 +1,10 @@
 package render
 
 import (
-	"maps"
-	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
-
-// Moved lists the documents of the new output whose digests differ from those stored in the RenderPin file.
-// Despite its name, it is about changed content, not about positions.
-func (c *Comparison) Moved() []Change {
-	if c.Pinned == nil {
-		return nil
-	}
-	return c.HeadAgainst(c.Pinned.Side()).ChangesSince(c.Pinned.Side())
-}
 
 // ChangesSince lists how the rendered output s differs from an earlier one. If base has its documents, each change
 // is a field, such as /spec/hostname of NodeConfig/worker. A base from a RenderPin file has only a digest of
@@ -28,7 +17,7 @@ func (s *Side) changesSince(base *Side, level detailLevel) []Change {
 	}
 
 	var out []Change
-	for _, caseName := range sortedKeyUnion(base.Digests.Documents, s.Digests.Documents) {
+	for _, caseName := range lists.SortedKeyUnion(base.Digests.Documents, s.Digests.Documents) {
 		out = append(out, s.changesOfCase(caseName, base, level)...)
 	}
 	return out
@@ -88,13 +77,9 @@ func unnamedDocumentLocations(documents []Content) map[string]string {
 	return places
 }
 
-func sortedKeyUnion[V any](a, b map[string]V) []string {
-	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
-}
-
 func diffDigests(caseName string, pinned, head map[string]string) []Change {
 	var out []Change
-	for _, label := range sortedKeyUnion(pinned, head) {
+	for _, label := range lists.SortedKeyUnion(pinned, head) {
 		oldDigest, inPinned := pinned[label]
 		newDigest, inHead := head[label]
 		switch {

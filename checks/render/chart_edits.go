@@ -16,7 +16,7 @@ func (c *Comparison) unseenChartEdits() []string {
 	if before == nil || after == nil || c.outputChangeSince(c.Base) == outputDiffers {
 		return nil
 	}
-	return lists.Filter(sortedKeyUnion(before, after), func(name string) bool { return before[name] != after[name] })
+	return lists.Filter(lists.SortedKeyUnion(before, after), func(name string) bool { return before[name] != after[name] })
 }
 
 // chartFiles returns nil unless the side was rendered from a chart. All cases have the same files.

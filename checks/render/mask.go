@@ -175,7 +175,3 @@ func pathKeys(path string) []string {
 	}
 	return lists.Map(keys, jsonpointer.Unescape)
 }
-
-// Secret reports whether a value under a key must not be shown: the key looks like
-// that of a secret, or the text holds one.
-func Secret(key, text string) bool { return masking.IsSecretValue(key, text) }

@@ -70,7 +70,7 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 		}
 
 		prepare(&doc)
-		t, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(doc.Content[0])
+		t, err := (&tree.Preparer{Bounds: tree.DefaultBounds}).Tree(doc.Content[0])
 		if err != nil {
 			return nil, fmt.Errorf("%s:%w", file, err)
 		}

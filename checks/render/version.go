@@ -7,7 +7,6 @@ import (
 	"go/constant"
 	"go/parser"
 	"go/token"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -182,21 +181,4 @@ func foldBinary(e *ast.BinaryExpr) (constant.Value, error) {
 		return constant.BinaryOp(x, e.Op, y), nil
 	}
 	return nil, errExpression
-}
-
-// Integer reads a version from a scalar: an integer, or a string of digits as
-// annotations and ConfigMaps hold them.
-func Integer(v model.Value) (int64, error) {
-	if !v.Exists() {
-		return 0, errMissing
-	}
-	if !v.IsScalar() {
-		return 0, errNoInteger
-	}
-	text := strings.TrimSpace(v.Text())
-	number, err := strconv.ParseInt(text, 10, 64)
-	if err != nil || strings.HasPrefix(text, "+") {
-		return 0, errNoInteger
-	}
-	return number, nil
 }

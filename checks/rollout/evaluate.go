@@ -10,25 +10,12 @@ import (
 // name, and the findings of the rules.
 func Evaluate(in Input) (out []Rollout, result model.Result) {
 	return compare.Evaluate(in, func(change *compare.Change) model.Result {
-		return model.Run(Rules(), &ruleInput{Input: change.Input, change: change})
+		return model.Run(Rules(), change)
 	})
 }
 
 // Rule is one rule about a change.
-type Rule = model.Rule[*ruleInput]
-
-// ruleInput keeps the methods of a compared change out of the public API.
-type ruleInput struct {
-	Input
-	change *compare.Change
-}
+type Rule = model.Rule[*compare.Change]
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []Rule {
-	var out []Rule
-	for _, rule := range rules.All() {
-		check := func(in *ruleInput, sink *model.Sink) { rule.Check(in.change, sink) }
-		out = append(out, Rule{Meta: rule.Meta, Check: check})
-	}
-	return out
-}
+func Rules() []Rule { return rules.All() }

@@ -29,7 +29,7 @@ func TestRemovedWhileUsed(t *testing.T) {
 		"a template, unused": {sample.Workers{}.YAML(), sample.MachineTemplate("other", "a"), 0, No},
 	} {
 		changed, base := snapshot(t, v.stays), snapshot(t, v.stays, v.goes)
-		list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
+		list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
 		require.NotEmpty(t, list, name)
 		assert.Len(t, result.Findings, v.refused, name)
 		assert.Equal(t, v.rolls, list[0].Rolls, name)
@@ -40,8 +40,16 @@ func TestTemplateOfAClassTakenAway(t *testing.T) {
 	all := append(documents(sample.Classes), sample.Cluster{}.YAML())
 	kept := lists.Filter(all, func(text string) bool { return !strings.Contains(text, "\nkind: DockerMachineTemplate\n") })
 	changed, base := snapshot(t, kept...), snapshot(t, all...)
-	list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
+	list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
 	assert.Equal(t, Unknown, list[0].Rolls)
 	require.NotEmpty(t, result.NotEvaluated)
 	assert.Contains(t, result.NotEvaluated[0].Because, "the input no longer has DockerMachineTemplate general")
+}
+
+// gone lists the objects of base that changed lacks.
+func gone(changed, base *model.Snapshot) []*model.Object {
+	return lists.Filter(base.All(), func(o *model.Object) bool {
+		_, stays := changed.Get(o.GroupKind(), o.Namespace, o.Name)
+		return !stays
+	})
 }

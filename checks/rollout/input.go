@@ -26,10 +26,6 @@ func References(desired, base *model.Snapshot) []model.Reference {
 // from the same files.
 func Removed(desired, base *model.Snapshot) []*model.Object { return compare.Removed(desired, base) }
 
-// Gone lists the ClusterClasses and templates that are in base but not in desired. Both snapshots must
-// come from the same files.
-func Gone(desired, base *model.Snapshot) []*model.Object { return compare.Gone(desired, base) }
-
 // Class returns the ClusterClass of a Cluster, if the snapshot has it.
 func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bool) {
 	return compare.Class(cluster, s)

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -66,23 +65,6 @@ func TestProviderCausesAreExactAndMasked(t *testing.T) {
 	got, paths := one(t, talos(fmt.Sprintf(spec, 3)), talos(fmt.Sprintf(spec, 1)))
 	assert.Equal(t, "spec.controlPlaneConfig.controlplane.configPatches[0].value", paths)
 	assert.NotContains(t, fmt.Sprint(got), "hunter")
-}
-
-//nolint:staticcheck // the deprecated API has to keep working
-func TestByContract(t *testing.T) {
-	pool := func(version string) engine.Object {
-		data, err := snapshot(t, sample.Workers{Version: version}.YAML()).All()[0].Plain()
-		require.NoError(t, err)
-		return data.(engine.Object)
-	}
-	for version, replaces := range map[string]bool{"1.32.1": false, "v1.32.2": true} {
-		reasons, err := engine.MachinePools().Replaces(pool("v1.32.1"), pool(version), engine.Observed{}, now)
-		require.NoError(t, err)
-		assert.Equal(t, replaces, reasons.Replace != "")
-	}
-	reasons, err := engine.ControlPlanes().Replaces(pool("v1.32.1"), pool("v1.32.2"), engine.Observed{}, now)
-	require.NoError(t, err)
-	assert.NotEmpty(t, reasons.Unsure)
 }
 
 func TestEditsNameTheSettingsOfTalosPatches(t *testing.T) {

@@ -6,8 +6,6 @@
 // listed beside it.
 //
 // Its package internal/compare gives the verdicts, and the rules in internal/rules read them.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package rollout
 
 import (

@@ -1,7 +1,5 @@
 // Package since compares explained pools at two moments: which changed their state, which fields were
 // edited, and which machines and Secrets were created or deleted.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package since
 
 import (

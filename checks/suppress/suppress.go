@@ -1,8 +1,6 @@
 // Package suppress marks the findings that users have accepted with an annotation, a comment, a
 // settings entry or a baseline. It also reports suppressions that lack a reason, name an unknown rule,
 // have expired or are unused.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package suppress
 
 import (

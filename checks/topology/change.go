@@ -38,10 +38,10 @@ type Change struct {
 	// The base is the state before the change. It can be:
 	//
 	//	manifests, as in git           baseIsManifest  no status, and the real cluster may differ
-	//	read from a cluster            baseIsLive      an object that it lacks does not exist
+	//	read from a cluster            none of these   an object that it lacks does not exist
 	//	saved from a cluster to files  none of these   has status, but may lack objects
 	//	not given                      baseUnknown     the Cluster only looks new
-	baseIsManifest, baseIsLive, baseUnknown bool
+	baseIsManifest, baseUnknown bool
 
 	controlPlane      ControlPlane
 	class             *Class // nil if unknown

@@ -46,6 +46,4 @@
 //	findings.go, notes.go, precedence.go              the findings, and which of them are redundant
 //	summary.go, next_edits.go                         the pools that stay behind, and the edits to make next
 //	cel*.go                                           the rules as CEL, for admission policies
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package topology

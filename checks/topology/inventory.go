@@ -110,7 +110,7 @@ func (inv *inventory) addMachines(release install.Release) {
 		name, ok := o.Label(wellknown.TopologyDeploymentNameLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {
 			w.machines = append(w.machines, o)
-			w.ignoresKubelets = install.IgnoresKubeletsOfMachines(release)
+			w.ignoresKubelets = release.IgnoresKubeletsOfMachines()
 		}
 	}
 }

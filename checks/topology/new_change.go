@@ -17,7 +17,7 @@ func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 
 	c := &Change{
 		Settings: builder.Settings, Kind: Create, New: newCluster(o),
-		baseIsLive: builder.Live, baseUnknown: builder.BaseUnknown, inventory: builder.inventory,
+		baseUnknown: builder.BaseUnknown, inventory: builder.inventory,
 		oldestCAPIRelease: builder.oldestRelease, newestCAPIRelease: builder.newestRelease,
 	}
 	if old != nil {

@@ -52,7 +52,7 @@ func (c *Change) planInput() plan.Input {
 		Create: c.isCreate(), From: c.From(), To: c.To(), Lowest: c.controlPlane.lowestRunning,
 		Concurrency: c.concurrency(),
 	}
-	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
+	in.ControlPlane, _ = c.currentControlPlaneVersion()
 	if c.newestCAPIRelease.LacksChainedUpgrades() {
 		in.ClassKnown = true // before v1.12, Cluster API ignores kubernetesVersions, so the class does not matter
 	} else if c.class != nil {

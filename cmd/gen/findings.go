@@ -52,9 +52,6 @@ func rulePages() (map[string][]byte, error) {
 		name := r.ID + ".md"
 		pages[name] = []byte(strings.Replace(string(pages[name]), nextHeading, section+nextHeading, 1))
 	}
-
-	// Released binaries link to the rule's former id.
-	pages["topology/defined-twice.md"] = []byte("# topology/defined-twice\n\nThis rule is now [rollout/defined-twice](../rollout/defined-twice.md).\n")
 	return pages, nil
 }
 

@@ -1,7 +1,5 @@
 // Package ci gives the plugin the job templates of this folder. It is here because a
 // package can embed only files beside it.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package ci
 
 import (

@@ -3,8 +3,6 @@ package model
 import (
 	"slices"
 	"strconv"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // Dispute is a field for which two YAML decoders give different values. Flux and kustomize use one decoder,
@@ -47,14 +45,14 @@ func WithDisputes(o *Object, disputes []Dispute) *Object {
 
 // FindDisputes returns the disputes below a value that comes straight from the parser.
 func FindDisputes(v Value) []Dispute {
-	if !v.Present() || !tree.HasKubectlValues(v.tree) {
+	if !v.Present() || !v.tree.HasKubectlValues() {
 		return nil
 	}
 	return collectDisputes(nil, v, nil)
 }
 
 func collectDisputes(out []Dispute, v Value, keys []string) []Dispute {
-	if other := tree.KubectlValue(v.tree, int(v.node)); other != nil {
+	if other := v.tree.KubectlValue(int(v.node)); other != nil {
 		skipsNothing := func(string, Value) bool { return false }
 		kubectl := ValueOf(other)
 		if kubectl.Canonical(skipsNothing) == v.Canonical(skipsNothing) {

@@ -1,5 +1,5 @@
 // Package model has the types that all rules share: objects with their positions, immutable snapshots
 // of objects, rules, findings and results.
 //
-// It does no I/O and reads no clock. Package checks exports its released names.
+// It does no I/O and reads no clock.
 package model

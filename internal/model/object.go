@@ -137,4 +137,4 @@ func (o *Object) At(v Value) Position {
 
 // Rendered reports whether the object is a manifest that no API server has
 // seen: it has neither a status nor a resourceVersion.
-func (o *Object) Rendered() bool { return ProvenanceOf(o) == Manifest }
+func (o *Object) Rendered() bool { return o.Provenance() == Manifest }

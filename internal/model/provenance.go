@@ -10,7 +10,7 @@ import "slices"
 //     API server ignores the status of what is applied.
 //
 // So commands pass their input through AsManifest or WithoutEmptyStatus, and rules may believe any
-// status that remains. These are functions, because methods of Object are part of the public API.
+// status that remains.
 
 // Provenance says what an object shows about a cluster.
 type Provenance int
@@ -25,8 +25,8 @@ const (
 	Stored
 )
 
-// ProvenanceOf classifies an object.
-func ProvenanceOf(o *Object) Provenance {
+// Provenance classifies an object.
+func (o *Object) Provenance() Provenance {
 	switch {
 	case o.Find("metadata", "resourceVersion").Text() != "":
 		return Stored
@@ -43,7 +43,7 @@ var serverMetadata = []string{
 
 // AsManifest returns the object without its status and the metadata that a server adds. It is for input
 // that is known to be a desired state, such as a git revision.
-func AsManifest(o *Object) *Object {
+func (o *Object) AsManifest() *Object {
 	var drop []Value
 	if status := o.Find("status"); status.Present() {
 		drop = append(drop, status)
@@ -59,8 +59,8 @@ func AsManifest(o *Object) *Object {
 // WithoutEmptyStatus returns the object without a status that has only zero values, as Go programs write
 // it. It is for files that may hold manifests or a dump. A real pool without machines has such a status
 // too, and keeps it, because it also has a resourceVersion or a creation time.
-func WithoutEmptyStatus(o *Object) *Object {
-	if ProvenanceOf(o) != Abridged || o.Find("metadata", "creationTimestamp").Exists() {
+func (o *Object) WithoutEmptyStatus() *Object {
+	if o.Provenance() != Abridged || o.Find("metadata", "creationTimestamp").Exists() {
 		return o
 	}
 	if status := o.Find("status"); hasOnlyZeroValues(status) {
@@ -89,13 +89,13 @@ func withoutFields(o *Object, fields ...Value) *Object {
 	}
 	out := *o
 	out.Value = o.Trim(fields, nil, nil)
-	out.asRead = AsRead(o)
+	out.asRead = o.AsRead()
 	return &out
 }
 
 // AsRead returns the object as it was before AsManifest or WithoutEmptyStatus, or o itself if they
 // dropped nothing. It is for hashes that users have stored, and for checks that read committed dumps.
-func AsRead(o *Object) *Object {
+func (o *Object) AsRead() *Object {
 	if o.asRead != nil {
 		return o.asRead
 	}
@@ -103,4 +103,4 @@ func AsRead(o *Object) *Object {
 }
 
 // IsExport reports whether an object was saved from a cluster, even if it now serves as a manifest.
-func IsExport(o *Object) bool { return ProvenanceOf(WithoutEmptyStatus(AsRead(o))) != Manifest }
+func (o *Object) IsExport() bool { return o.AsRead().WithoutEmptyStatus().Provenance() != Manifest }

@@ -28,10 +28,10 @@ func TestProvenanceOfAFile(t *testing.T) {
 		{"a real pool without machines", `{metadata: {resourceVersion: "7"}, status: {replicas: 0}}`, Stored},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			o := WithoutEmptyStatus(objectInFile(t, tc.text))
-			assert.Equal(t, tc.want, ProvenanceOf(o))
+			o := objectInFile(t, tc.text).WithoutEmptyStatus()
+			assert.Equal(t, tc.want, o.Provenance())
 			assert.Equal(t, tc.want != Manifest, o.Find("status").Present())
-			assert.Equal(t, tc.want != Manifest, IsExport(AsManifest(o)))
+			assert.Equal(t, tc.want != Manifest, o.AsManifest().IsExport())
 		})
 	}
 }
@@ -39,11 +39,11 @@ func TestProvenanceOfAFile(t *testing.T) {
 func TestAsManifestKeepsPositionsAndTheOriginal(t *testing.T) {
 	export := objectInFile(t, "metadata:\n  uid: a1\n  resourceVersion: '7'\n  name: web\nstatus: {replicas: 1}\nspec: {replicas: 5}\n")
 
-	o := AsManifest(export)
+	o := export.AsManifest()
 
-	assert.Equal(t, Manifest, ProvenanceOf(o))
+	assert.Equal(t, Manifest, o.Provenance())
 	assert.False(t, o.Find("metadata", "uid").Present())
 	assert.Equal(t, Position{File: "pool.yaml", Line: 6, Column: 18}, o.At(o.Get("spec", "replicas")))
-	assert.Same(t, export, AsRead(o))
-	assert.Equal(t, Stored, ProvenanceOf(export))
+	assert.Same(t, export, o.AsRead())
+	assert.Equal(t, Stored, export.Provenance())
 }

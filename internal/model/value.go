@@ -38,7 +38,7 @@ func NewValue(node *yaml.Node) Value {
 	if node == nil {
 		return Value{}
 	}
-	return ValueOf(tree.FromNode(node, nil))
+	return ValueOf(tree.FromNode(node))
 }
 
 // ValueOf is the root of a tree.
@@ -177,6 +177,15 @@ func (v Value) Fields() iter.Seq2[string, Value] {
 			}
 		}
 	}
+}
+
+// TextMap returns the texts of a mapping's values, such as labels.
+func (v Value) TextMap() map[string]string {
+	texts := map[string]string{}
+	for key, field := range v.Fields() {
+		texts[key] = field.Text()
+	}
+	return texts
 }
 
 func (v Value) hasKind(kind tree.Kind) bool { return v.Present() && v.tree.Kind(int(v.node)) == kind }

@@ -21,7 +21,7 @@ func WithUntracedAddOns(o Options, textsToTrace ...string) Options {
 
 // Tracing rebuilds a graph so that the hidden inputs of some add-ons are traced.
 func Tracing(units []*render.Unit) Rebuild {
-	return func(g *render.Graph) (*render.Graph, error) { return render.WithTracing(g, units) }
+	return func(g *render.Graph) (*render.Graph, error) { return g.WithTracing(units) }
 }
 
 // possibleUsersOfAddOns lists the pending units that decide whether a pool uses a changed add-on: those that may
@@ -31,7 +31,7 @@ func (c *Change) possibleUsersOfAddOns(units []*target.Unit) []*render.Unit {
 	for _, u := range units {
 		listed = append(listed, objectsOfEditedHiddenValues(u)...)
 		for _, gap := range u.Gaps {
-			if render.IsUntracedAddOn(gap) && !gap.Excluded && (u.OtherSide == nil || !slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal)) {
+			if gap.IsUntracedAddOn() && !gap.Excluded && (u.OtherSide == nil || !slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal)) {
 				listed = append(listed, gap.Listed...)
 			}
 		}

@@ -96,7 +96,7 @@ func changesUnrenderedPart(u *target.Unit) bool {
 		}
 		// --ignore and --unrelated excuse a part, unless it is known to contain or patch objects.
 		isExcused := gap.Excluded && len(u.ObjectsAtStake(gap)) == 0 && len(render.PossibleObjects(gap)) == 0
-		if !isExcused && !render.IsUntracedAddOn(gap) { // possibleUsersOfAddOns needs fewer units
+		if !isExcused && !gap.IsUntracedAddOn() { // possibleUsersOfAddOns needs fewer units
 			return true
 		}
 	}

@@ -63,7 +63,7 @@ func specOfCRD(text []byte, name string) *yaml.Node {
 			continue
 		}
 
-		bounded, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(parsed.Content[0])
+		bounded, err := (&tree.Preparer{Bounds: tree.DefaultBounds}).Tree(parsed.Content[0])
 		if err != nil {
 			continue
 		}

@@ -117,7 +117,7 @@ func sourcesAndValues(o *model.Object) []model.Reference {
 }
 
 func hasPoolsFromCluster(s *model.Snapshot) bool {
-	return slices.ContainsFunc(s.All(), func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) && model.IsExport(o) })
+	return slices.ContainsFunc(s.All(), func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) && o.IsExport() })
 }
 
 // withoutOtherExports drops the units of the exports that are not in the set. It also drops the saved

@@ -71,7 +71,7 @@ func (o Options) Renderer() *render.Renderer {
 	r := &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
 	render.UseChartCache(r, o.chartCache)
 	if o.allowsUntracedAddOns {
-		render.AllowUntracedAddOns(r, o.textsToTrace)
+		r.AllowUntracedAddOns(o.textsToTrace)
 	}
 	return r
 }
@@ -209,5 +209,5 @@ func (s *Side) Approvals() []*model.Object {
 	if s == nil {
 		return nil
 	}
-	return lists.Map(lists.FlatMap(s.Graphs, (*render.Graph).Approvals), model.AsManifest)
+	return lists.Map(lists.FlatMap(s.Graphs, (*render.Graph).Approvals), (*model.Object).AsManifest)
 }

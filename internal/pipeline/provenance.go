@@ -12,9 +12,9 @@ import (
 func dropServerFields(units []*render.Unit) {
 	for _, u := range units {
 		if u.Definition != nil {
-			u.Definition.Object = model.AsManifest(u.Definition.Object)
+			u.Definition.Object = u.Definition.Object.AsManifest()
 		}
-		convertObjects(u, model.AsManifest)
+		convertObjects(u, (*model.Object).AsManifest)
 	}
 }
 
@@ -23,9 +23,9 @@ func dropServerFields(units []*render.Unit) {
 func dropServerFieldsOfManifests(units []*render.Unit) {
 	for _, u := range units {
 		if u.Definition != nil {
-			convertObjects(u, model.AsManifest)
+			convertObjects(u, (*model.Object).AsManifest)
 		} else {
-			convertObjects(u, model.WithoutEmptyStatus)
+			convertObjects(u, (*model.Object).WithoutEmptyStatus)
 		}
 	}
 }
@@ -43,6 +43,6 @@ func (s *Side) withoutEmptyStatuses() *Side {
 		return s
 	}
 	out := *s
-	out.Plain = model.MapObjects(s.Plain, model.WithoutEmptyStatus)
+	out.Plain = model.MapObjects(s.Plain, (*model.Object).WithoutEmptyStatus)
 	return &out
 }

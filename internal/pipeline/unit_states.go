@@ -148,7 +148,7 @@ func renderCandidates(order apply.SyncOrder, head *target.Unit) (candidates []ca
 // distinctStates returns nothing if the comparison of base and head already shows what the candidate does.
 func (c candidate) distinctStates(head *target.Unit) (_ []UnitState, gapsBelow []render.Gap) {
 	base := head.OtherSide
-	convertObjects(c.output, model.AsManifest) // drops any status, as was done for base and head
+	convertObjects(c.output, (*model.Object).AsManifest) // drops any status, as was done for base and head
 	direct := UnitState{IntermediateState: c.state, Unit: head, class: StateClass{Order: c.order}, outputs: intermediateOutputs{head.Unit: c.output}}
 
 	if isLikeBase := sameObjects(c.output, base.Unit); isLikeBase || sameObjects(c.output, head.Unit) {
@@ -181,7 +181,7 @@ func withDescendants(head *target.Unit, output *render.Unit) (outputs intermedia
 		switch inState := render.ChildInIntermediateState(output, child.OtherSide.Unit, child.Unit); {
 		case inState == nil, apply.SkipsOutput(inState):
 		case inState.Rendered():
-			convertObjects(inState, model.AsManifest)
+			convertObjects(inState, (*model.Object).AsManifest)
 			below, gapsBelow := withDescendants(child, inState)
 			maps.Copy(outputs, below)
 			gaps = append(gaps, gapsBelow...)

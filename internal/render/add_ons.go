@@ -13,20 +13,18 @@ import (
 //  1. A release that looks like an add-on is rendered once, with unmarked stand-ins. It is then an
 //     untraced add-on, and has a gap that lists what a pool could use.
 //  2. If anything uses those objects, WithTracing gives a new graph, in which the release is traced.
-//
-// The functions of this file are no methods, because those would become part of the public API.
 
 // AllowUntracedAddOns turns the first round on. The caller is responsible for the second.
-func AllowUntracedAddOns(r *Renderer, textsToTrace []string) {
+func (r *Renderer) AllowUntracedAddOns(textsToTrace []string) {
 	r.allowsUntracedAddOns, r.textsToTrace = true, textsToTrace
 }
 
 // TextsToTrace lists the texts for which a release is traced at once, if its chart or its values have one.
-func TextsToTrace(g *Graph) []string { return g.textsToTrace }
+func (g *Graph) TextsToTrace() []string { return g.textsToTrace }
 
 // MaySkipTracing reports whether a unit's charts may be rendered as untraced add-ons. That excludes a chart
 // that nothing installs, because its approvals store the digests of its gaps.
-func MaySkipTracing(info *UnitInfo) bool {
+func (info *UnitInfo) MaySkipTracing() bool {
 	g := info.Graph
 	return g.allowsUntracedAddOns && info.node.isDefined() && !g.addOnsToTrace[info.node.id]
 }
@@ -38,11 +36,11 @@ func UntracedAddOnBounds(listed []kinds.Link, assumption string) Bounds {
 }
 
 // IsUntracedAddOn reports whether a gap has the bounds of an untraced add-on.
-func IsUntracedAddOn(gap Gap) bool { return gap.isUntracedAddOn }
+func (gap Gap) IsUntracedAddOn() bool { return gap.isUntracedAddOn }
 
 // WithTracing returns a new graph of the same revision, in which the hidden inputs of some units, of either
 // revision, are traced. All other output comes from the cache.
-func WithTracing(g *Graph, units []*Unit) (*Graph, error) {
+func (g *Graph) WithTracing(units []*Unit) (*Graph, error) {
 	in := g.Input
 	in.addOnsToTrace = withIDsOf(units, g.addOnsToTrace)
 	return g.withInput(in)
@@ -69,5 +67,5 @@ func (g *Graph) withInput(in Input) (*Graph, error) {
 
 // rendersOnlyAnAddOn reports whether the recipe has one chart, which out shows to be an untraced add-on.
 func (r *Recipe) rendersOnlyAnAddOn(out *Output) bool {
-	return len(r.charts) == 1 && slices.ContainsFunc(out.Gaps, IsUntracedAddOn)
+	return len(r.charts) == 1 && slices.ContainsFunc(out.Gaps, Gap.IsUntracedAddOn)
 }

@@ -103,7 +103,7 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		}
 	}
 	for _, unrendered := range out.Gaps {
-		if IsUntracedAddOn(unrendered) {
+		if unrendered.IsUntracedAddOn() {
 			continue // That gap changes with the hidden values too.
 		}
 		for _, link := range unrendered.Listed {

@@ -78,7 +78,7 @@ func (j *Job) cacheKey() string {
 	if j.downloadsUnrelated() { // the parts that --unrelated names are usually left out
 		parts = append(parts, "with unrelated parts")
 	}
-	if MaySkipTracing(j.UnitInfo) {
+	if j.UnitInfo.MaySkipTracing() {
 		parts = append(parts, "untraced add-ons")
 	}
 	return manifest.Hash(parts...)

@@ -73,23 +73,19 @@ type Remote struct {
 	Local map[string]string
 	// Cluster is what charts can learn about the cluster.
 	Cluster Cluster
-
-	// onSecretField has functions instead of an exported name, because this type is reachable from the public API.
-	onSecretField func(text string)
+	// OnSecretField, if set, gets the texts of NoteSecretFields, which may call it concurrently.
+	OnSecretField func(text string)
 }
-
-// OnSecretField registers a function for NoteSecretFields, which may call it concurrently.
-func OnSecretField(r *Remote, note func(text string)) { r.onSecretField = note }
 
 // NoteSecretFields reports the text of each field of an object that got a value of a Secret, or one that the
 // user gave. It must be called before anything is downloaded from that text.
 func NoteSecretFields(g *Graph, o *model.Object) {
-	if g.Remote == nil || g.Remote.onSecretField == nil {
+	if g.Remote == nil || g.Remote.OnSecretField == nil {
 		return
 	}
 	for _, used := range o.Placeholders {
 		if _, isGiven := g.Variables[used.Name]; isGiven || used.Secret {
-			g.Remote.onSecretField(used.Default)
+			g.Remote.OnSecretField(used.Default)
 		}
 	}
 }

@@ -162,7 +162,7 @@ func (out *Output) summary() *summary {
 		if !gap.LeavesOutputUsable() { // The output is incomplete.
 			return nil
 		}
-		if IsUntracedAddOn(gap) {
+		if gap.IsUntracedAddOn() {
 			continue // Its list matters only if the unit changes, and may have secret values as names.
 		}
 		for _, link := range gap.Listed { // further objects that the real output may have

@@ -1,8 +1,6 @@
 // Package config holds the settings of a project: one schema for
 // .rollout-pin.yaml and for the functionConfig of the KRM function, decoded
 // strictly and with the position of every value.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package config
 
 import (

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
@@ -118,9 +119,9 @@ func SortKeys() []string { return explain.SortKeys() }
 // States returns the names of all pool states, those that need attention first.
 func States() []string { return explain.States() }
 
-// LiveRows lays out the live view of explain --watch and wait. It is of no use to other programs.
-func LiveRows(view pool.OpaqueView, style Style, maxRows int) []string {
-	return explain.LiveRows(pool.UnwrapView(view), style, maxRows)
+// LiveRows lays out the live view of explain --watch and wait.
+func LiveRows(view pool.View, style Style, maxRows int) []string {
+	return explain.LiveRows(view, style, maxRows)
 }
 
 // ParseShard parses an index and a count, such as "3/100".
@@ -150,7 +151,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	roots, quotesValues := []any{doc}, false
 	switch d := doc.(type) {
 	case *Explain:
-		roots = append(roots, explain.Assessments(d), explain.RowLines(d), explain.StuckClusters(d))
+		roots = append(roots, explain.Assessments(d), explain.StuckClusters(d))
 		quotesValues = explain.QuotesControllers(d)
 	case *Check:
 		roots = append(roots, check.Parts(d))
@@ -198,7 +199,7 @@ func Place(at model.Position) string { return document.Place(at) }
 func RuleURL(id string) string { return ci.RuleURL(id) }
 
 // Pointers returns a pointer to each element.
-func Pointers(list []model.Finding) []*model.Finding { return document.Pointers(list) }
+func Pointers(list []model.Finding) []*model.Finding { return lists.Pointers(list) }
 
 // NonNil returns the list, or an empty one that JSON shows as [].
 func NonNil[T any](list []T) []T { return document.NonNil(list) }

@@ -1,7 +1,5 @@
 // Package report turns the result of a command into the formats that people and programs
-// read. It has the public names and the list of formats; the code is in the packages below.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
+// read. It has the list of formats; the code is in the packages below.
 package report
 
 import (

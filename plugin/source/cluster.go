@@ -47,10 +47,10 @@ func Roles() (map[string][]byte, error) { return cluster.Roles() }
 func PoolResources() []Resource { return cluster.PoolResources() }
 
 // ClusterPoolResources returns Clusters, MachinePools and control planes.
-func ClusterPoolResources() []Resource { return cluster.CAPIPoolResources() }
+func ClusterPoolResources() []Resource { return cluster.ClusterPoolResources() }
 
 // ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
-func ClusterNames() []Resource { return cluster.CAPIClusterNames() }
+func ClusterNames() []Resource { return cluster.ClusterNames() }
 
 // PoolNames returns all kinds of pools, for dividing them among shards.
 func PoolNames() []Resource { return cluster.PoolNames() }

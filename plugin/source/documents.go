@@ -11,10 +11,8 @@ import (
 // the file, a bounded depth, and no aliases, merge keys or comments. It must not be changed.
 type Document struct {
 	model.Value
-	// File as the user named it; Index counts its documents that have content,
-	// from 0.
-	File  string
-	Index int
+	// File is the name that the user gave.
+	File string
 	// FirstLine is a meaningful comment above the content, such as #cloud-config.
 	FirstLine string
 }
@@ -24,8 +22,8 @@ type Document struct {
 func Documents(ctx context.Context, o Options) ([]Document, error) {
 	o.Tolerant = false
 	var out []Document
-	m := &yamlscan.Merger{Document: func(file string, index int, d yamlscan.Document) error {
-		out = append(out, publicDocument(d, file, index))
+	m := &yamlscan.Merger{Document: func(file string, _ int, d yamlscan.Document) error {
+		out = append(out, Document{Value: d.Value, File: file, FirstLine: d.FirstLine})
 		return nil
 	}}
 	if _, err := read(ctx, o, m, asDocuments); err != nil {
@@ -36,18 +34,14 @@ func Documents(ctx context.Context, o Options) ([]Document, error) {
 
 // ParseDocuments parses a text in memory, such as one embedded in another document. The name appears in
 // positions and in errors, which are of type *Error.
-func ParseDocuments(name string, text []byte, limits Limits) ([]Document, error) {
-	trees, err := yamlscan.Parse(name, text, limits)
+func ParseDocuments(name string, text []byte) ([]Document, error) {
+	trees, err := yamlscan.Parse(name, text, Limits{})
 	if err != nil {
 		return nil, err
 	}
 	out := make([]Document, len(trees))
 	for i, t := range trees {
-		out[i] = publicDocument(t, name, i)
+		out[i] = Document{Value: t.Value, File: name, FirstLine: t.FirstLine}
 	}
 	return out, nil
-}
-
-func publicDocument(d yamlscan.Document, file string, index int) Document {
-	return Document{Value: d.Value, File: file, Index: index, FirstLine: d.FirstLine}
 }

@@ -26,7 +26,7 @@ func TestPositionsWithOddLineBreaks(t *testing.T) {
 		"content at a marker": {"--- {z: x}\n", 1, 9},
 	} {
 		t.Run(name, func(t *testing.T) {
-			docs, err := ParseDocuments("x.yaml", []byte(test.text), Limits{})
+			docs, err := ParseDocuments("x.yaml", []byte(test.text))
 			require.NoError(t, err)
 			var at []int
 			for _, d := range docs {

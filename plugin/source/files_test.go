@@ -436,18 +436,18 @@ func TestDocuments(t *testing.T) {
 	require.NoError(t, err)
 	var got []string
 	for _, d := range docs {
-		got = append(got, fmt.Sprintf("%s #%d line %d, %d twice", filepath.Base(d.File), d.Index, d.Line(), len(d.Repeats())))
+		got = append(got, fmt.Sprintf("%s line %d, %d twice", filepath.Base(d.File), d.Line(), len(d.Repeats())))
 	}
 	require.Equal(t, []string{
-		"a.yaml #0 line 3, 0 twice", "a.yaml #1 line 8, 1 twice", "a.yaml #2 line 10, 0 twice",
-		"b.jsonl #0 line 1, 0 twice", "b.jsonl #1 line 2, 0 twice", "list.yaml #0 line 2, 0 twice",
+		"a.yaml line 3, 0 twice", "a.yaml line 8, 1 twice", "a.yaml line 10, 0 twice",
+		"b.jsonl line 1, 0 twice", "b.jsonl line 2, 0 twice", "list.yaml line 2, 0 twice",
 	}, got)
 	require.Len(t, docs[5].Get("items").Items(), 3)
 
-	same, err := ParseDocuments("x", []byte("a: 1\n---\n{\"b\": 2}\n{\"c\": 3}\n"), Limits{})
+	same, err := ParseDocuments("x", []byte("a: 1\n---\n{\"b\": 2}\n{\"c\": 3}\n"))
 	require.NoError(t, err)
-	require.True(t, slices.IsSortedFunc(same, func(a, b Document) int { return a.Index - b.Index }))
+	require.True(t, slices.IsSortedFunc(same, func(a, b Document) int { return a.Line() - b.Line() }))
 	require.Len(t, same, 3)
-	_, err = ParseDocuments("x", []byte(inputtest.AliasBomb()), Limits{})
+	_, err = ParseDocuments("x", []byte(inputtest.AliasBomb()))
 	require.ErrorIs(t, err, ErrLimit)
 }

@@ -11,22 +11,11 @@ import (
 )
 
 // Memory makes a snapshot of objects that are already parsed, as in a KRM function. The trees must have
-// the form that ParseDocuments returns. Objects without a namespace get the given one. The variables,
-// which may be nil, are substituted.
-func Memory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
-	// A Flux Kustomization among the objects may define further variables, which takes a second pass.
-	variables = variables.forStream()
-	s := collectObjects(trees, namespace, variables)
-	if !variables.adoptPostBuildValues(s) {
-		return s
-	}
-	return collectObjects(trees, namespace, variables)
-}
-
-func collectObjects(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
+// the form that ParseDocuments returns. Objects without a namespace get the given one.
+func Memory(trees []*yaml.Node, namespace string) *model.Snapshot {
 	b := model.NewBuilder()
 	for i, t := range trees {
-		c := collector{namespace: namespace, variables: variables, origin: model.Origin{Document: i}}
+		c := collector{namespace: namespace, origin: model.Origin{Document: i}}
 		c.addDocument(yamlscan.Document{Value: model.NewValue(t)})
 		c.out.addTo(b)
 	}

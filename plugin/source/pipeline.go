@@ -21,8 +21,7 @@ import (
 )
 
 // Pipeline translates the options for package pipeline, which renders the units (Flux and Argo CD
-// objects, charts and kustomizations) of a repository. It is for this module's commands; other programs
-// call Load.
+// objects, charts and kustomizations) of a repository.
 func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	if o.rendersGitOpsObjects() {
 		o.Kinds = withRenderKinds(o.Kinds) // so that o.stream, below, keeps them too
@@ -75,10 +74,6 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 	for _, unit := range rendered.Selected() {
 		if err := o.checkRendered(unit); err != nil {
 			return nil, err
-		}
-		// The definition is the HelmRelease, Application or Flux Kustomization. A bare folder has none.
-		if o.Variables != nil && unit.Definition != nil {
-			o.Variables.renderedDefinitions[definitionKey(unit.Definition.Origin.File, unit.Name)] = unit.Rendered()
 		}
 	}
 	return o.onlyWantedKinds(rendered.Snapshot()), nil

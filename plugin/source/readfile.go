@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -54,12 +55,9 @@ func ReadFile(ctx context.Context, ref, name string) ([]byte, error) {
 }
 
 func readLimited(r io.Reader, name string, limit int64) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(r, limit+1))
+	data, err := inputfile.ReadAtMost(r, limit)
 	if err != nil {
 		return nil, input.FileError(name, err)
-	}
-	if int64(len(data)) > limit {
-		return nil, fmt.Errorf("%s: more than %d bytes", name, limit)
 	}
 	return data, nil
 }

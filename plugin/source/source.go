@@ -11,9 +11,7 @@
 //
 // All text that is not rendered is decoded by package inputfile. Inputs are classified once, by their
 // content, and plain manifests are streamed. Unwanted kinds are dropped without being parsed. Errors
-// are a manifest.Error internally, and are converted to the public Error.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
+// are a manifest.Error internally, and are converted to an Error.
 package source
 
 import (
@@ -71,12 +69,9 @@ type Options struct {
 	// Follow also reads the rest of the git repository, whose Flux and Argo CD objects may apply the
 	// input.
 	Follow bool
-	// Retarget has no effect. A Flux Kustomization's targetNamespace is always applied.
-	Retarget bool
 	// Limits bound what the input may cost.
 	Limits Limits
-	// Inputs, if not nil, receives what sort of content each named file has. It is for this module's
-	// commands.
+	// Inputs, if not nil, receives what sort of content each named file has.
 	Inputs *coverage.Inputs
 
 	// recordings, if not nil, keeps piped input, so that it can be read again.

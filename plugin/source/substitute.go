@@ -16,7 +16,7 @@ func (v *Variables) forStream() *Variables {
 	if v == nil {
 		return nil
 	}
-	return &Variables{given: v.given, secrets: v.secrets, renderedDefinitions: v.renderedDefinitions}
+	return &Variables{given: v.given, secrets: v.secrets}
 }
 
 // substitute fills in the ${NAME} placeholders of an object, from the given values or else Flux's.
@@ -69,11 +69,3 @@ func (v *Variables) postBuildValues(s *model.Snapshot, k *model.Object) map[stri
 	}
 	return out
 }
-
-// Applied reports whether Load rendered a Flux or Argo CD object.
-func (v *Variables) Applied(by *model.Object) bool {
-	return v.renderedDefinitions[definitionKey(by.Origin.File, by.Name)]
-}
-
-// definitionKey identifies a Flux or Argo CD object within a repository.
-func definitionKey(file, name string) string { return file + " " + name }

@@ -22,9 +22,6 @@ type Variables struct {
 	// credentials are the values that look secret by their name, such as PASSWORD, for Credentials.
 	credentials map[string]bool
 
-	// renderedDefinitions says which Flux and Argo CD objects Load has rendered, by definitionKey.
-	renderedDefinitions map[string]bool
-
 	// Piped manifests can bring their own values, in a Flux Kustomization. If the first pass over them
 	// sets sawPlaceholder, a second pass substitutes that Kustomization's postBuildDefaults.
 	sawPlaceholder    bool
@@ -33,7 +30,7 @@ type Variables struct {
 
 // NewVariables returns a set without values.
 func NewVariables() *Variables {
-	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, renderedDefinitions: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}}
 }
 
 var (
@@ -58,7 +55,7 @@ func (v *Variables) Set(pair string) error {
 // Other returns an empty set for the other revision of a comparison, such as the base of a pull request.
 // Both sets share their record of secret values, because one report quotes both revisions.
 func (v *Variables) Other() *Variables {
-	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, renderedDefinitions: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials}
 }
 
 // Secret reports whether any value came out of a Secret.

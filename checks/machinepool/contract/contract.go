@@ -1,8 +1,6 @@
 // Package contract describes, as data, the contract between the Cluster API provider for Terraform
 // (CAPTF) and a MachinePool module: the inputs that the controller's generated root module passes, the
 // outputs that it reads, and the reserved names. Each contract version is one table.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package contract
 
 import (

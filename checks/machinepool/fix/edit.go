@@ -1,7 +1,5 @@
 // Package fix makes and applies the mechanical edits of module rules. Edits are
 // as small as they can be, so that comments and layout survive.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package fix
 
 import (

@@ -2,8 +2,6 @@ package flow
 
 import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 )
 
 // Refuses returns how certain it is that a validation, precondition or postcondition fails whenever the
@@ -51,7 +49,7 @@ func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner
 		if holds, known := asBool(i.fixedInputsScope.Value(c, nil)); known && holds {
 			continue
 		}
-		out = max(out, ternary.Not(i.canPass(c, owner, n)))
+		out = max(out, Not(i.canPass(c, owner, n)))
 	}
 	return out
 }

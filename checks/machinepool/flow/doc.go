@@ -51,6 +51,4 @@
 //   - The service joins the nodes, so the module need not use bootstrap_data.
 //   - node_labels may go into the pool's own labels argument.
 //   - It is enough that a new minor version rolls the pool, because EKS takes no patch version.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package flow

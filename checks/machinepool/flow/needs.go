@@ -5,7 +5,6 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
@@ -19,7 +18,7 @@ import (
 func (n *Node) meetsAllConditions(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
-		met := n.meetsCondition(need)
+		met := n.Meets(need)
 		effectMayOccurAnyway := need.Unknown
 		if met == No && effectMayOccurAnyway {
 			met = Maybe
@@ -40,14 +39,15 @@ func (n *Node) providerVersionWithin(need provider.Need) Certainty {
 	return No
 }
 
-func (n *Node) meetsCondition(need provider.Need) Certainty {
+// Meets returns how certain it is that the resource meets one condition.
+func (n *Node) Meets(need provider.Need) Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
 		return n.providerVersionWithin(need)
 	case need.Block != "":
 		return n.hasBlock(need.Block)
 	case need.Without != "":
-		return ternary.Not(n.hasBlock(need.Without))
+		return Not(n.hasBlock(need.Without))
 	case need.Feature != "":
 		return n.featureEnabled(need)
 	}
@@ -136,6 +136,3 @@ func (n *Node) stringList(path string) (out []string, complete bool) {
 	}
 	return out, complete
 }
-
-// Meets returns how certain it is that the resource meets one condition.
-func (n *Node) Meets(need provider.Need) Certainty { return n.meetsCondition(need) }

@@ -3,7 +3,6 @@ package flow
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
@@ -43,7 +42,7 @@ func (n *Node) updatesLive(rollout provider.Effect, bit inputSet) Certainty {
 	}
 	for _, template := range templates {
 		needsRestart := template.appliedTaintExcept(rollout.Spares.Arguments).certainty(bit)
-		out = min(out, ternary.Not(needsRestart))
+		out = min(out, Not(needsRestart))
 	}
 	return out
 }

@@ -100,6 +100,9 @@ func (t Taint) withStep(step func() Step) Taint {
 // Certainty is No, Maybe or Yes.
 type Certainty int8
 
+// Not swaps Yes and No, and keeps Maybe.
+func Not(c Certainty) Certainty { return Yes - c }
+
 // The certainties are ordered, so min means "and" and max means "or".
 const (
 	No Certainty = iota

@@ -4,8 +4,6 @@
 //
 // The provider is CAPTF, the Cluster API provider for Terraform. A scaling group is the cloud's group
 // of instances that a TerraformMachinePool manages.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package manifest
 
 import (

@@ -109,7 +109,7 @@ func decodeLifecycle(b *hclsyntax.Block) Lifecycle {
 	}
 	for _, e := range listElements(attrs["ignore_changes"]) {
 		if t := ignoredTraversal(e); t != nil {
-			l.Ignore = append(l.Ignore, IgnoredPath{Traversal: t, Text: TraversalText(t), Range: e.Range()})
+			l.Ignore = append(l.Ignore, IgnoredPath{Traversal: t, Range: e.Range()})
 		}
 	}
 	return l

@@ -63,7 +63,7 @@ func (s *Scope) deriveChild(c *Call) *Scope {
 type symbol struct{ root, name string }
 
 func symbolOf(reference hcl.Traversal) symbol {
-	return symbol{root: reference.RootName(), name: attributeName(reference, 1)}
+	return symbol{root: reference.RootName(), name: StepName(reference, 1)}
 }
 
 // inputDependencies returns the input variables on which a symbol depends, directly or indirectly.

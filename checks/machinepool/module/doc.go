@@ -7,6 +7,4 @@
 // package knows one kind of expression. Where JSON cannot tell a nested block
 // from an argument (inside resources), it stays an argument with an object or a
 // list of objects as its value; Blocks reads both.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package module

@@ -90,7 +90,7 @@ func isWithinDir(p, dir string) bool {
 
 func readDirectory(t *Tree, dir string, runtime Runtime) (*Module, error) {
 	set := t.selectFiles(dir, runtime)
-	m := &Module{Tree: t, Dir: dir, Runtime: runtime, Hidden: set.hidden}
+	m := &Module{Tree: t, Dir: dir, Runtime: runtime}
 	decl := &declarations{index: map[string]int{}}
 	for i, p := range slices.Concat(set.primary, set.override) {
 		f, err := parseFile(t, p)

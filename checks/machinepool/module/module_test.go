@@ -45,10 +45,10 @@ func TestFileSelectionFollowsTheRuntime(t *testing.T) {
 		for _, f := range m.Files {
 			out = append(out, f.Path)
 		}
-		return append(out, m.Hidden...)
+		return out
 	}
 	assert.Equal(t, []string{"extra.tf.json", "main.tf", "b_override.tf"}, names(Terraform))
-	assert.Equal(t, []string{"extra.tofu.json", "main.tofu", "b_override.tf", "extra.tf.json", "main.tf"}, names(OpenTofu))
+	assert.Equal(t, []string{"extra.tofu.json", "main.tofu", "b_override.tf"}, names(OpenTofu))
 }
 
 func TestOverrideFilesMergeArgumentByArgument(t *testing.T) {
@@ -117,7 +117,7 @@ terraform {
 	blocks := Blocks(g.Block.Body, "launch_template")
 	require.Len(t, blocks, 1)
 	assert.Nil(t, blocks[0].Body.Attributes["id"], "nested blocks are replaced as a whole")
-	assert.Equal(t, "max_size", g.Lifecycle.Ignore[0].Text)
+	assert.Equal(t, "max_size", TraversalText(g.Lifecycle.Ignore[0].Traversal))
 	assert.Len(t, g.Lifecycle.Ignore, 1)
 	assert.NotNil(t, g.Lifecycle.CreateBeforeDestroy)
 	require.Len(t, g.Lifecycle.ReplaceTriggeredBy, 1)
@@ -226,7 +226,7 @@ func TestJSONBecomesTheSameTree(t *testing.T) {
 	version := Blocks(g.Block.Body, "launch_template")[0].Body.Attributes["version"]
 	assert.Equal(t, "aws_launch_template.lt.latest_version", TraversalText(version.Expr.Variables()[0]))
 	assert.Equal(t, 6, version.Expr.Range().Start.Line)
-	assert.Equal(t, "tag[0].value", g.Lifecycle.Ignore[1].Text)
+	assert.Equal(t, "tag[0].value", TraversalText(g.Lifecycle.Ignore[1].Traversal))
 	assert.Equal(t, "terraform_data.roll.id", referenceText(g.Lifecycle.ReplaceTriggeredBy[0]))
 	tags := Blocks(g.Block.Body, "tag")
 	require.Len(t, tags, 1)

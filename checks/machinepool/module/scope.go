@@ -83,7 +83,7 @@ func (s *Scope) variables(references []hcl.Traversal, extra map[string]cty.Value
 		if _, ok := extra[root]; ok {
 			continue
 		}
-		name := attributeName(t, 1)
+		name := StepName(t, 1)
 		value, supported := s.reference(root, name)
 		if !supported || name == "" {
 			out[root] = cty.DynamicVal
@@ -121,8 +121,8 @@ func (s *Scope) reference(root, name string) (value cty.Value, supported bool) {
 	return cty.DynamicVal, false
 }
 
-// attributeName returns the attribute name or string key at step i of a traversal, or "".
-func attributeName(t hcl.Traversal, i int) string {
+// StepName returns the attribute name or string key at step i of a traversal, or "".
+func StepName(t hcl.Traversal, i int) string {
 	if i >= len(t) {
 		return ""
 	}

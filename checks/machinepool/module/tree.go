@@ -64,7 +64,7 @@ var suffixes = []struct{ suffix, hides string }{
 }
 
 type fileSet struct {
-	primary, override, hidden []string
+	primary, override []string
 }
 
 // selectFiles classifies the files of one directory for a runtime, sorted in the order that it reads
@@ -78,7 +78,7 @@ func (t *Tree) selectFiles(dir string, runtime Runtime) fileSet {
 		case runtime == Terraform && strings.HasPrefix(suffix, ".tofu"):
 			// Terraform ignores the files of OpenTofu.
 		case runtime == OpenTofu && t.hiddenByTofu(dir, base, suffix):
-			set.hidden = append(set.hidden, p)
+			// A file of OpenTofu replaces this one.
 		case isOverrideName(base):
 			set.override = append(set.override, p)
 		default:

@@ -19,10 +19,8 @@ type Module struct {
 	Dir  string
 	// Runtime is the runtime whose rules selected the files.
 	Runtime Runtime
-	// Files that were read, sorted by path; Hidden lists Terraform files that
-	// an OpenTofu file replaces.
-	Files  []*File
-	Hidden []string
+	// Files that were read, sorted by path.
+	Files []*File
 
 	Variables []*Variable
 	Locals    []*Local
@@ -141,8 +139,6 @@ type Lifecycle struct {
 // disk[0].labels.
 type IgnoredPath struct {
 	hcl.Traversal
-	// Text is the path as Terraform writes it.
-	Text  string
 	Range hcl.Range
 }
 

@@ -4,6 +4,4 @@
 //
 // Plans hold secrets. Values are compared, but never stored or printed. Not even the attribute names
 // inside a sensitive value are reported.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package planned

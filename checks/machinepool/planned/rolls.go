@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
@@ -21,7 +20,7 @@ func (e *evaluation) updateRollsInstances(r *Resource, typeFacts *provider.Row, 
 		extraArguments := scalarStrings(plannedValuesAt(r, effect.Listed))
 		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
 		enabled := e.meetsAllConditions(r, effect.Needs, providerFacts)
-		disruptive := ternary.Not(e.updatesWithoutRestart(r, effect, providerFacts))
+		disruptive := flow.Not(e.updatesWithoutRestart(r, effect, providerFacts))
 		rolls := min(triggered, enabled, disruptive)
 		if effect.Unverified || typeFacts.Unverified { // The provider's source does not confirm the fact.
 			rolls = min(rolls, flow.Maybe)

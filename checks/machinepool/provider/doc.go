@@ -11,6 +11,4 @@
 //
 // A provider that is newer than the table is checked against the newest rows.
 // Facts that differ between major versions have the bounds since and until.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package provider

@@ -5,6 +5,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // These constants limit the work for one query. Real modules stay far below them. Beyond them, the
@@ -54,8 +56,7 @@ func (w *walker) enter() bool {
 func (w *walker) leave() { w.depth-- }
 
 // expand resolves a's expression to its alternatives. a.At(x) is a with the expression x, and a nil
-// Expr is unknown. a.Frame holds the module and the iterators in scope. Guards record the conditions of
-// the branches taken.
+// Expr is unknown. a.Frame holds the module and the iterators in scope.
 func (w *walker) expand(a Alternative) []Alternative {
 	if a.Expr == nil || !w.enter() {
 		return a.asUnknown()
@@ -67,8 +68,7 @@ func (w *walker) expand(a Alternative) []Alternative {
 	case *hclsyntax.TemplateWrapExpr:
 		return w.expand(a.At(e.Wrapped))
 	case *hclsyntax.ConditionalExpr:
-		ifTrue := w.expand(a.withGuard(a.Frame, e.Condition, true).At(e.TrueResult))
-		return append(ifTrue, w.expand(a.withGuard(a.Frame, e.Condition, false).At(e.FalseResult))...)
+		return append(w.expand(a.At(e.TrueResult)), w.expand(a.At(e.FalseResult))...)
 	case *hclsyntax.FunctionCallExpr:
 		return w.expandCall(a, e)
 	case *hclsyntax.ScopeTraversalExpr:
@@ -131,7 +131,7 @@ func (w *walker) expandReference(a Alternative, t hcl.Traversal) []Alternative {
 	if it := a.Frame.findIterator(func(it *iterator) bool { return it.name == root && it.splatItem == nil }); it != nil {
 		return w.applyTraversal(w.expandIterator(a, it), t[1:])
 	}
-	name := StepName(t, 1)
+	name := module.StepName(t, 1)
 	if name == "" {
 		return []Alternative{a}
 	}
@@ -184,7 +184,7 @@ func (w *walker) expandModuleOutput(a Alternative, name string, t hcl.Traversal)
 		}
 		rest = rest[1:]
 	}
-	o := c.Module.Output(StepName(rest, 0))
+	o := c.Module.Output(module.StepName(rest, 0))
 	if o == nil || o.Value == nil {
 		return a.asUnknown()
 	}

@@ -59,7 +59,7 @@ func isMapOrSetExpr(a Alternative) bool {
 // type.
 func isMapOrSetReference(f *Frame, t hcl.Traversal) bool {
 	if t.RootName() == "var" && len(t) == 2 {
-		v := f.Module.Variable(StepName(t, 1))
+		v := f.Module.Variable(module.StepName(t, 1))
 		if v == nil || v.Type == nil {
 			return false
 		}

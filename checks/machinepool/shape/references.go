@@ -11,9 +11,9 @@ import (
 func Resource(m *module.Module, t hcl.Traversal) *module.Resource {
 	root := t.RootName()
 	if root == "data" {
-		return m.DataSource(StepName(t, 1), StepName(t, 2))
+		return m.DataSource(module.StepName(t, 1), module.StepName(t, 2))
 	}
-	return m.Resource(root, StepName(t, 1))
+	return m.Resource(root, module.StepName(t, 1))
 }
 
 func refersToAllInstances(t hcl.Traversal, isDataSource bool) bool {
@@ -35,5 +35,5 @@ func localOf(f *Frame, t hcl.Traversal) *module.Local {
 	if t.RootName() != "local" || len(t) != 2 {
 		return nil
 	}
-	return f.Module.Local(StepName(t, 1))
+	return f.Module.Local(module.StepName(t, 1))
 }

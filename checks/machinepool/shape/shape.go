@@ -4,8 +4,6 @@
 //
 // Each possible form is an Alternative. What cannot be followed is an alternative
 // with a nil Expr, so that a rule never mistakes missing knowledge for proof.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package shape
 
 import (
@@ -47,17 +45,9 @@ type Node struct {
 // Of returns the node of an expression in a frame.
 func Of(f *Frame, expr hclsyntax.Expression) Node { return Node{Frame: f, Expr: expr} }
 
-// Guard is the condition of a conditional expression. Holds is true for its true branch.
-type Guard struct {
-	Node
-	Holds bool
-}
-
 // Alternative is one form that a value may have.
 type Alternative struct {
 	Node
-	// Guards are the conditions under which the value has this form.
-	Guards []Guard
 	// Followed is true if the expression was reached through a local value, an output or an argument of
 	// a module call.
 	Followed bool
@@ -77,12 +67,6 @@ func (a Alternative) inFrame(f *Frame, expr hclsyntax.Expression) Alternative {
 }
 
 func (a Alternative) asUnknown() []Alternative { return []Alternative{a.At(nil)} }
-
-func (a Alternative) withGuard(f *Frame, condition hclsyntax.Expression, holds bool) Alternative {
-	guards := make([]Guard, 0, len(a.Guards)+1)
-	a.Guards = append(append(guards, a.Guards...), Guard{Node{f, condition}, holds})
-	return a
-}
 
 // withoutIterators returns the frame in which the module's locals are evaluated.
 func (f *Frame) withoutIterators() *Frame {

@@ -183,13 +183,11 @@ func TestElements(t *testing.T) {
 	}
 }
 
-func TestGuardsTellTheWay(t *testing.T) {
+func TestAlternativesOfALocalAreFollowed(t *testing.T) {
 	list := shape.Attribute(node(t, frame(t), "local.health"), "state")
 	require.Len(t, list, 2)
-	for i, holds := range []bool{true, false} {
-		require.Len(t, list[i].Guards, 1)
-		assert.Equal(t, holds, list[i].Guards[0].Holds)
-		assert.True(t, list[i].Followed)
+	for _, a := range list {
+		assert.True(t, a.Followed)
 	}
 }
 
@@ -245,7 +243,6 @@ func TestBombs(t *testing.T) {
 	require.NoError(t, err)
 	f := shape.Root(m)
 	assert.LessOrEqual(t, len(shape.TextPrefix(node(t, f, "local.s60"))), 200)
-	assert.False(t, shape.Filtered(node(t, f, "local.l60")))
 	assert.NotEmpty(t, shape.Elements(node(t, f, "local.l60")))
 	assert.NotEmpty(t, shape.Alternatives(node(t, f, "local.c60")))
 	assert.NotPanics(t, func() { shape.OrderOf(node(t, f, "local.l60")) })
@@ -266,6 +263,5 @@ func FuzzQuestions(f *testing.F) {
 		shape.Attribute(n, "state")
 		shape.OrderOf(n)
 		shape.TextPrefix(n)
-		shape.Filtered(n)
 	})
 }

@@ -162,23 +162,7 @@ func Item(o *hclsyntax.ObjectConsExpr, name string) hclsyntax.Expression {
 	return nil
 }
 
-// StepName is the name of an attribute step or of an index with a string.
-func StepName(t hcl.Traversal, i int) string {
-	if i >= len(t) {
-		return ""
-	}
-	switch s := t[i].(type) {
-	case hcl.TraverseAttr:
-		return s.Name
-	case hcl.TraverseIndex:
-		if s.Key.IsKnown() && !s.Key.IsNull() && s.Key.Type() == cty.String {
-			return s.Key.AsString()
-		}
-	}
-	return ""
-}
-
-func attributeNameOf(s hcl.Traverser) string { return StepName(hcl.Traversal{s}, 0) }
+func attributeNameOf(s hcl.Traverser) string { return module.StepName(hcl.Traversal{s}, 0) }
 
 func numericIndex(s hcl.Traverser) (int, bool) {
 	i, ok := s.(hcl.TraverseIndex)

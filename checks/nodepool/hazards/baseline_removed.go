@@ -20,7 +20,7 @@ var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	hashes := p.Evidence.Hashes
 	versions := p.Evidence.Versions
-	if isDeletingOrUnsupported(p) || p.Operator.Value == nodepool.GenerationA { // A records no baseline
+	if p.IsDeletingOrUnsupported() || p.Operator.Value == nodepool.GenerationA { // A records no baseline
 		return
 	}
 	if !hashes.RolloutBaseline.Absent() || !hashes.Completed.Set() {

@@ -49,7 +49,7 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // readableUserData returns the user-data Secrets in use whose content is readable, and notes the others
 // as missing.
 func readableUserData(p *nodepool.Pool, out *model.Sink) []nodepool.Inspected {
-	if isDeletingOrUnsupported(p) {
+	if p.IsDeletingOrUnsupported() {
 		return nil
 	}
 	var readable []nodepool.Inspected

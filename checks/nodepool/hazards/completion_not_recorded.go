@@ -16,7 +16,7 @@ var completionNotRecorded = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-8d3fc104"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if !p.Automated || isDeletingOrUnsupported(p) {
+	if !p.ManagesMachines || p.IsDeletingOrUnsupported() {
 		return
 	}
 	if p.Rollout.Complete == nodepool.Unknown || p.Rollout.Complete == "" {

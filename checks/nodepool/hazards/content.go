@@ -22,7 +22,7 @@ type hashedContent struct {
 // checkContent reports a finding if the content has changed since the operator generated the effective
 // payload (the ignition configuration whose Secrets it maintains).
 func checkContent(p *nodepool.Pool, out *model.Sink, hashed hashedContent) {
-	if isDeletingOrUnsupported(p) || p.EffectiveHash == "" {
+	if p.IsDeletingOrUnsupported() || p.EffectiveHash == "" {
 		return
 	}
 	if p.HostedCluster == nil {

@@ -20,7 +20,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || p.Outdated != nodepool.Yes {
+	if p.IsDeletingOrUnsupported() || p.Outdated != nodepool.Yes {
 		return
 	}
 	if !controlPlaneImageOnly(p) {

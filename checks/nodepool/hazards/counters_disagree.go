@@ -20,8 +20,8 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool+sampleWorkload, wellknown.ClusterAPIV1Beta2, wellknown.ClusterAPIV1Beta1,
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 2, availableReplicas: 2}}"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	replacesMachines := p.Automated && p.UpgradeType != "InPlace"
-	if !replacesMachines || isDeletingOrUnsupported(p) {
+	replacesMachines := p.ManagesMachines && p.UpgradeType != "InPlace"
+	if !replacesMachines || p.IsDeletingOrUnsupported() {
 		return
 	}
 	if p.Workload == nil {

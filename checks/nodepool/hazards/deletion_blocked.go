@@ -43,7 +43,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if len(reasons) > 0 {
 		f.Message = "the deletion has not finished: " + strings.Join(reasons, "; ")
 		out.Report(f)
-	} else if p.Automated && !p.Has.Machines {
+	} else if p.ManagesMachines && !p.Has.Machines {
 		out.Skip(missingMachines(p))
 	}
 }}

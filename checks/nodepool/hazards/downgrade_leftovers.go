@@ -19,7 +19,7 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("--operator-generation A", samplePool),
 	Passes: example("--operator-generation C", samplePool),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || p.Operator.Value != nodepool.GenerationA {
+	if p.IsDeletingOrUnsupported() || p.Operator.Value != nodepool.GenerationA {
 		return
 	}
 

@@ -26,7 +26,7 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled+"---\n"+machineList+
 		machineItem("workers-1", "user-data-workers-c3481e6f", "  status: {nodeRef: {name: workers-1}}\n")),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if !p.Automated || p.State == nodepool.Unsupported {
+	if !p.ManagesMachines || p.State == nodepool.Unsupported {
 		return
 	}
 	if drains := lists.Filter(p.Health().Blockers, health.Blocker.IsDrain); len(drains) > 0 {

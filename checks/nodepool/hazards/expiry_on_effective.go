@@ -18,7 +18,7 @@ var expiryOnEffective = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	s, ok := effectiveToken(p, out)
-	if !ok || !s.Marked {
+	if !ok || !s.HasExpiry {
 		return
 	}
 

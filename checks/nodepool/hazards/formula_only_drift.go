@@ -34,7 +34,7 @@ func checkFormulaOnlyDrift(p *nodepool.Pool, out *model.Sink) {
 	}
 
 	hashChanged := newHash.Set() && oldHash.Set() && newHash.Value != oldHash.Value
-	if isDeletingOrUnsupported(p) || !hashChanged {
+	if p.IsDeletingOrUnsupported() || !hashChanged {
 		return
 	}
 	if p.HostedCluster == nil {

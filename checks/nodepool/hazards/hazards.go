@@ -1,7 +1,5 @@
 // Package hazards has the rules for HyperShift NodePools that package nodepool has explained. Each rule
 // reads one pool and changes nothing. Package nodepool defines the terms.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package hazards
 
 import (
@@ -34,7 +32,7 @@ var hazards = []model.Rule[*nodepool.Pool]{
 // unlessDeletingOrUnsupported wraps a check so that it skips pools that have no rollout state.
 func unlessDeletingOrUnsupported(check func(p *nodepool.Pool, out *model.Sink)) func(*nodepool.Pool, *model.Sink) {
 	return func(p *nodepool.Pool, out *model.Sink) {
-		if !isDeletingOrUnsupported(p) {
+		if !p.IsDeletingOrUnsupported() {
 			check(p, out)
 		}
 	}

@@ -30,7 +30,7 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	c, _ := p.Conditions.Get(nodepool.ReachedIgnition)
 	notReached := c.False() && c.Reason == "ignitionNotReached"
-	if isDeletingOrUnsupported(p) || !notReached || !awaitsHealthCheck(p) {
+	if p.IsDeletingOrUnsupported() || !notReached || !awaitsHealthCheck(p) {
 		return
 	}
 	if !conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available) {

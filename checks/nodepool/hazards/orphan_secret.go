@@ -36,7 +36,7 @@ func isOrphan(p *nodepool.Pool, v nodepool.Verdict, s *nodepool.Secret) bool {
 	completed := p.Evidence.Hashes.Completed
 	ofCompleted := completed.Set() && s.Hash == completed.Value
 	retiredByReconcile := ofCompleted && p.Outdated != nodepool.No
-	if s.Marked || retiredByReconcile {
+	if s.HasExpiry || retiredByReconcile {
 		return false
 	}
 	return v.Fate == nodepool.Expiring || v.Fate == nodepool.Deleted

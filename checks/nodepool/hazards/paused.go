@@ -17,7 +17,7 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool, "  clusterName: demo", "  clusterName: demo\n  pausedUntil: \"true\""),
 	Passes: example("", samplePool, "  clusterName: demo", "  clusterName: demo\n  pausedUntil: \"2026-09-20T08:00:00Z\""),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || !p.Paused() {
+	if p.IsDeletingOrUnsupported() || !p.Paused() {
 		return
 	}
 

@@ -160,7 +160,7 @@ func TestHashNotes(t *testing.T) {
 
 func TestRolloutHashIsComputedOnceCalibrated(t *testing.T) {
 	const doc, edited = "kind: MachineConfig\nmetadata: {name: user-a}\n", "kind: MachineConfig\nmetadata: {name: user-b}\n"
-	in, err := payload.NewCluster(manifestSnapshot(t, sampleCluster).List(nodepool.HostedClusterKind, "")[0]).Rollout("4.18.5", "")
+	in, err := payload.Inputs{Cluster: payload.NewCluster(manifestSnapshot(t, sampleCluster).List(nodepool.HostedClusterKind, "")[0]), Version: "4.18.5"}.Rollout()
 	require.NoError(t, err)
 	formula := payload.RolloutFormulas()[1]
 	baseline := formula.HashWithoutVersion(payload.Sum(doc), in).String()

@@ -31,7 +31,7 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	bootHash := p.Evidence.Hashes.Deployed  // the Secret that the MachineDeployment references
 	refreshedHash := p.EffectiveHash        // the Secret whose token the operator refreshes
 	referencesNoSecret := bootHash.Absent() // false if the reference is merely unknown
-	if isDeletingOrUnsupported(p) || referencesNoSecret || bootHash.Is(refreshedHash) {
+	if p.IsDeletingOrUnsupported() || referencesNoSecret || bootHash.Is(refreshedHash) {
 		return
 	}
 	if p.Pass.PoolEdited != "" || p.Pass.InputEdited != "" {

@@ -30,7 +30,7 @@ var rotationOverdue = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // effectiveToken returns the token Secret of the payload that the operator maintains. It adds a note if
 // the input is insufficient to find it.
 func effectiveToken(p *nodepool.Pool, out *model.Sink) (*nodepool.Secret, bool) {
-	if isDeletingOrUnsupported(p) {
+	if p.IsDeletingOrUnsupported() {
 		return nil, false
 	}
 	if p.EffectiveHash == "" {

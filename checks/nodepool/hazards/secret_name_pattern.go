@@ -20,8 +20,8 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	w := p.Workload
 	if w == nil {
-		notInInput := p.Automated && !p.Has.Workload
-		if notInInput && !isDeletingOrUnsupported(p) {
+		notInInput := p.ManagesMachines && !p.Has.Workload
+		if notInInput && !p.IsDeletingOrUnsupported() {
 			out.Skip(missingWorkload(p))
 		}
 		return

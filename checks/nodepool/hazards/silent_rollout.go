@@ -17,7 +17,7 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || !p.Automated {
+	if p.IsDeletingOrUnsupported() || !p.ManagesMachines {
 		return
 	}
 

@@ -54,7 +54,7 @@ func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 		if !old || p.Suspended(c.Type) { // the operator does not write some conditions during a pause
 			continue
 		}
-		if conditions.IsNeverRewritten(conditions.Condition(c), p.Object) {
+		if conditions.IsNeverRewritten(c, p.Object) {
 			continue
 		}
 

@@ -15,7 +15,7 @@ var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", updatingTemplateCondition+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || !p.Automated {
+	if p.IsDeletingOrUnsupported() || !p.ManagesMachines {
 		return
 	}
 

@@ -17,7 +17,7 @@ var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"  - {type: UpdatingVersion", updatingTemplateCondition+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload, "ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if isDeletingOrUnsupported(p) || p.State != nodepool.ManagementDrift {
+	if p.IsDeletingOrUnsupported() || p.State != nodepool.ManagementDrift {
 		return
 	}
 

@@ -21,7 +21,7 @@ var userDataMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/user-data-missing", missingSecrets)
-	if p.Automated && !p.Has.Machines {
+	if p.ManagesMachines && !p.Has.Machines {
 		out.Skip(missingMachines(p))
 	}
 })}

@@ -17,7 +17,7 @@ var userDataWithoutProxy = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleCluster+sampleSettled+freshUserData),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
-	case isDeletingOrUnsupported(p): // nothing to check
+	case p.IsDeletingOrUnsupported(): // nothing to check
 	case p.HostedCluster == nil:
 		if p.Params.Payloads {
 			out.Skip(missingCluster(p))

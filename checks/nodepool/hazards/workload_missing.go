@@ -15,8 +15,8 @@ var workloadMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+otherWorkload),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	missing := p.Automated && p.Workload == nil
-	if !missing || isDeletingOrUnsupported(p) {
+	missing := p.ManagesMachines && p.Workload == nil
+	if !missing || p.IsDeletingOrUnsupported() {
 		return
 	}
 

@@ -2,7 +2,6 @@ package payload
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -39,7 +38,7 @@ func Difference(from, to *Payload) []Change {
 	before := groupByKey(splitDocuments(from.text))
 	after := groupByKey(splitDocuments(to.text))
 	var out []Change
-	for _, k := range sortedKeyUnion(before, after) {
+	for _, k := range lists.SortedKeyUnion(before, after) {
 		out = append(out, compareDocuments(k, before[k], after[k])...)
 	}
 
@@ -47,10 +46,6 @@ func Difference(from, to *Payload) []Change {
 		return cmp.Or(cmp.Compare(a.Document, b.Document), cmp.Compare(a.Change, b.Change))
 	})
 	return out
-}
-
-func sortedKeyUnion[V any](a, b map[string]V) []string {
-	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
 func groupByKey(docs []document) map[string][]document {

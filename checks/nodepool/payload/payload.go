@@ -5,8 +5,6 @@
 // content that the operator adds. A formula is the way in which one operator build computes a hash.
 //
 // It does no I/O, and only the results of comparing tokens and payloads leave the package.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package payload
 
 import (

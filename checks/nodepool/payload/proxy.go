@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // FileChange is a difference in one file of the API server proxy (HAProxy) that HyperShift installs on
@@ -46,7 +47,7 @@ func compareProxyDocuments(before, after model.Value) ([]FileChange, Class) {
 	a := ignitionFiles(before)
 	b := ignitionFiles(after)
 	var out []FileChange
-	for _, path := range sortedKeyUnion(a, b) {
+	for _, path := range lists.SortedKeyUnion(a, b) {
 		out = append(out, compareFile(path, a[path], b[path])...)
 	}
 

@@ -34,25 +34,15 @@ type RolloutInputs struct {
 	// Suffix holds version, names, stream and the user-set part of the global
 	// configuration.
 	Suffix Suffix
-	// Access, Address and Port are the API server endpoint of the cluster.
-	Access, Address, Port string
+	// Address and Port are the API server endpoint of the cluster.
+	Address, Port string
 
 	publicHost, publicPort string
 }
 
 // Rollout returns the inputs of the pool's rollout hashes.
 func (in Inputs) Rollout() (RolloutInputs, error) {
-	return in.Cluster.rolloutInputs(in.Suffix(in.Version))
-}
-
-// Rollout is like Inputs.Rollout, for a caller that has no NodePool. It hashes stream as it is given.
-func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
-	suffix := Inputs{Cluster: c}.Suffix(version)
-	suffix.Stream = stream
-	return c.rolloutInputs(suffix)
-}
-
-func (c Cluster) rolloutInputs(suffix Suffix) (RolloutInputs, error) {
+	c, suffix := in.Cluster, in.Suffix(in.Version)
 	global, err := c.GlobalConfig(Elements{TLSProfile: ElementsOf(suffix.Version).TLSProfile})
 	if err != nil {
 		return RolloutInputs{}, err
@@ -64,7 +54,6 @@ func (c Cluster) rolloutInputs(suffix Suffix) (RolloutInputs, error) {
 		publicHost: endpoint.PublicHost,
 		publicPort: endpoint.PublicPort,
 		Suffix:     suffix,
-		Access:     cmp.Or(c.spec.Get("platform", "aws", "endpointAccess").Text(), "Public"),
 		Address:    c.spec.Get("networking", "apiServer", "advertiseAddress").Text(),
 		Port:       cmp.Or(c.spec.Get("networking", "apiServer", "port").Text(), "6443"),
 	}, nil

@@ -17,7 +17,7 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
   platform: {type: AWS, aws: {endpointAccess: Private, region: eu-west-1}}
   configuration: {proxy: {httpProxy: "http://p"}}
 `))
-	in, err := cluster.Rollout("4.23.1", "rhel-10")
+	in, err := payload.Inputs{Cluster: cluster, Version: "4.23.1", Stream: "rhel-10"}.Rollout()
 	require.NoError(t, err)
 	assert.NotContains(t, in.Suffix.GlobalConfig, "169.254.169.254", "computed proxy status is no input")
 	settled := read(t, join(proxyDocument(haproxy(1)), userDocument("a")))
@@ -42,7 +42,7 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 // The pairs are the baselines of two production pools, and the hashes that an operator with
 // the endpoint in its formula computed for them.
 func TestMergedFormulaGivesThePublishedHashes(t *testing.T) {
-	in, err := payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")).Rollout("4.20.8", "")
+	in, err := payload.Inputs{Cluster: payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")), Version: "4.20.8"}.Rollout()
 	require.NoError(t, err)
 	for _, pair := range [][2]string{{"2862414f", "a9ac72f5"}, {"321ab288", "f907c476"}} {
 		before, _ := payload.ParseHash(pair[0])
@@ -70,7 +70,7 @@ func TestCalibrateFindsThePublicEndpoint(t *testing.T) {
 		"private=false,server=192.0.2.1:6443":                                       "spec: {}\nstatus: {controlPlaneEndpoint: {host: 192.0.2.1, port: 443}}",
 		"private=true,addr=172.20.0.2":                                              "spec: {networking: {apiServer: {advertiseAddress: 172.20.0.2}}}",
 	} {
-		in, err := payload.NewCluster(object(t, cluster)).Rollout("4.20.8", "")
+		in, err := payload.Inputs{Cluster: payload.NewCluster(object(t, cluster)), Version: "4.20.8"}.Rollout()
 		require.NoError(t, err)
 		config := payload.Sum("a payload")
 

@@ -65,18 +65,8 @@ func (s Suffix) afterVersion() string {
 // alone does not change nodePoolCurrentConfig.
 func (s Suffix) withoutVersion() string { return s.PullSecret + s.TrustBundle + s.Stream }
 
-// WithVersion returns the suffix for another release.
-func (s Suffix) WithVersion(version string) Suffix {
-	s.Version = version
-	return s
-}
-
 // Full returns the hash that names the Secrets, given the hash of the MachineConfig text.
 func (s Suffix) Full(config Hash) Hash { return config.Append(s.full()) }
-
-// WithoutVersion is the hash in nodePoolCurrentConfig and, for generation A, in
-// the message of UpdatingConfig.
-func (s Suffix) WithoutVersion(config Hash) Hash { return config.Append(s.withoutVersion()) }
 
 // Config recovers the hash of the MachineConfig text from a full hash.
 func (s Suffix) Config(full Hash) Hash { return full.Strip(s.full()) }

@@ -123,9 +123,9 @@ func TestWorkedVectors(t *testing.T) {
 			assert.Equal(t, c.mco, p.Hash().String())
 			assert.Equal(t, c.withoutProxy, p.HashWithoutProxy().String())
 			assert.Equal(t, c.full, s.Full(p.Hash()).String())
-			assert.Equal(t, c.withoutVersion, s.WithoutVersion(p.Hash()).String())
 			assert.Equal(t, p.Hash(), s.Config(s.Full(p.Hash())))
-			assert.Equal(t, p.Hash(), s.ConfigOfWithoutVersion(s.WithoutVersion(p.Hash())))
+			withoutVersion, _ := payload.ParseHash(c.withoutVersion)
+			assert.Equal(t, p.Hash(), s.ConfigOfWithoutVersion(withoutVersion))
 		})
 	}
 }
@@ -135,15 +135,16 @@ func TestPublishedValues(t *testing.T) {
 	empty := payload.Sum("")
 	s := payload.Suffix{Version: "4.18.0", PullSecret: "pull-secret", GlobalConfig: plainGlobal}
 	assert.Equal(t, "83935368", s.Full(empty).String())
-	assert.Equal(t, "0db5756d", s.WithoutVersion(empty).String())
+	withoutVersion, _ := payload.ParseHash("0db5756d")
+	assert.Equal(t, empty, s.ConfigOfWithoutVersion(withoutVersion))
 
 	full, _ := payload.ParseHash("af67f27c")
 	short, _ := payload.ParseHash("fef02451")
 	assert.Equal(t, "160980d9", s.Config(full).String())
 	assert.Equal(t, "160980d9", s.ConfigOfWithoutVersion(short).String())
-	assert.Equal(t, "a4576757", payload.Predict(full, s, s.WithVersion("4.18.5")).String())
+	assert.Equal(t, "a4576757", payload.Predict(full, s, withVersion(s, "4.18.5")).String())
 
-	newer := s.WithVersion("4.23.0")
+	newer := withVersion(s, "4.23.0")
 	newer.GlobalConfig += "null\n"
 	assert.Equal(t, "e43da723", newer.Full(empty).String())
 }
@@ -151,7 +152,7 @@ func TestPublishedValues(t *testing.T) {
 func TestSameConfigAcrossVersionsOnly(t *testing.T) {
 	s := payload.Suffix{Version: "4.18.5", PullSecret: "demo-pull-secret", GlobalConfig: plainGlobal}
 	hash := func(text string) payload.Hash { h, ok := payload.ParseHash(text); require.True(t, ok); return h }
-	assert.True(t, payload.SameConfig(hash("c3481e6f"), s, hash("317f5f20"), s.WithVersion("4.18.6")))
+	assert.True(t, payload.SameConfig(hash("c3481e6f"), s, hash("317f5f20"), withVersion(s, "4.18.6")))
 	assert.False(t, payload.SameConfig(hash("c3481e6f"), s, hash("1319b33c"), s))
 	assert.False(t, payload.SameConfig(hash("c3481e6f"), s, hash("317f5f20"), s), "the suffix must be that of each hash")
 }
@@ -163,4 +164,9 @@ func parse(manifest string) (*model.Object, bool) {
 		return nil, false
 	}
 	return model.NewObject(&node, model.Origin{}), true
+}
+
+func withVersion(s payload.Suffix, version string) payload.Suffix {
+	s.Version = version
+	return s
 }

@@ -18,8 +18,6 @@
 // ConfigMap. While a pool has such an error or is paused, its nodes may run an older spec: see deployed.go.
 //
 // README.md describes the reconcile errors that can be predicted.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package predict
 
 import (
@@ -132,10 +130,6 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	result.Sort()
 	return changes, result
 }
-
-// Reads reports whether objects of the kind matter here, so that sources need
-// not keep others.
-func Reads(gk model.GroupKind) bool { return nodepool.Relevant(gk) }
 
 // eachPool turns a check of one pool into a check of the whole input.
 func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {

@@ -3,6 +3,7 @@ package predict
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -26,7 +27,7 @@ func (in *Input) removed(gk model.GroupKind) []*model.Object {
 func removedPool(o *model.Object) Change {
 	return Change{
 		Namespace: o.Namespace, Name: o.Name, FormerCluster: clusterName(o), Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
-		Reasons: []string{poolRemoved.String()}, CauseKey: poolRemoved.Key(),
+		Reasons: []string{poolRemoved.String()}, Effects: []wording.Effect{{Text: poolRemoved.String()}}, CauseKey: poolRemoved.Key(),
 	}
 }
 

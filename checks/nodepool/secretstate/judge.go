@@ -179,7 +179,7 @@ func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
 		return "the pool is paused, and may need this Secret when it resumes", "ask again after the pause"
 	case isBlocked(p):
 		return "the pool is blocked, and may need this Secret when it continues", "see what blocks the pool: " + explainPool
-	case !p.Automated:
+	case !p.ManagesMachines:
 		return "HyperShift manages no machines on this platform, so no object shows which nodes boot from this Secret", ""
 	case p.UpgradeType == "InPlace" && p.Rolls() != nodepool.No:
 		return "an in-place upgrade may be running, which also reads the old payload", "ask again when the upgrade has completed"

@@ -4,8 +4,6 @@
 // Each ignition payload has a token and a user-data Secret. The operator maintains those of the
 // effective payload. That is usually the current one (which it would generate now) or the deployed one
 // (which new machines boot with).
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package secretstate
 
 import (
@@ -146,7 +144,7 @@ func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
 		if !exists {
 			return false
 		}
-		if secret.Marked { // It has an expiry.
+		if secret.HasExpiry { // It has an expiry.
 			return false
 		}
 	}

@@ -6,23 +6,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
-
-// Aligned makes the old and the new generated object of a pool comparable, despite their random names.
-// It gives both the same name, and names their template references as the topology controller would:
-//
-//   - If a template's content is the same, so are the two references.
-//   - If the content changes, the controller creates a new template, so the references differ.
-//   - A MachinePool refers to objects that are not templates, which the controller edits in place. The
-//     references are then the same, and edited is true.
-func Aligned(old, changed Made) (before, after Object, edited bool) {
-	before, after, edited = AlignedView(old, changed)
-	return runtime.DeepCopyJSON(before), runtime.DeepCopyJSON(after), edited
-}
 
 // AlignedView is Aligned for a caller that only reads: the results share fields with the inputs.
 func AlignedView(old, changed Made) (before, after Object, edited bool) {

@@ -96,7 +96,7 @@ func displayValue(path string, v any) string {
 	case Object, []any:
 		return Hidden
 	case string:
-		if isBootstrapContent(path) || !Harmless(path, v) {
+		if isBootstrapContent(path) || !mask.IsPrintable(path, v) {
 			return Hidden
 		}
 	}
@@ -111,10 +111,6 @@ func isBootstrapContent(path string) bool {
 	}
 	return !clusterConfigurationField.MatchString(path) || mask.IsFreeFormPath(path)
 }
-
-// Harmless reports whether the text of a field can be shown: it is one word, and no name on the path
-// hints at a script or a secret.
-func Harmless(path, text string) bool { return mask.IsPrintable(path, text) }
 
 func toUnstructured(typed any) (Object, error) {
 	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)

@@ -2,8 +2,6 @@
 // which machines the controllers replace, and what a topology generates from its ClusterClass.
 // It works in memory, without a cluster. The results depend on feature gates, so call it inside
 // [With]. The hub version is v1beta2, to which v1beta1 objects are converted.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package engine
 
 import (

@@ -1,7 +1,5 @@
 // Package gate enforces an organisation's limits on which machines a change may replace (roll). A unit
 // is a HelmRelease, Kustomization or the like, which renders to manifests.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package gate
 
 import (

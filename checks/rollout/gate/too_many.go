@@ -6,12 +6,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// TooManyID is the id of the rule behind --max-machines.
+const TooManyID = "rollout/too-many"
+
 var tooMany = Rule{Meta: model.Meta{
-	ID: ruleid.TooMany, Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: TooManyID, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
 	Why:    "The setting maxMachines, or --max-machines, limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
 	Fix:    "Roll fewer pools in one change. To upgrade a Cluster in parts, put the annotation topology.cluster.x-k8s.io/defer-upgrade on some pools of its topology, and remove it in later changes. If one pool alone exceeds the limit, raise the limit. An edit of maxMachines needs a pull request of its own.",
@@ -75,9 +77,9 @@ func (in *Input) excess() (_ model.Finding, exceeds bool) {
 // limitFinding returns a finding about the whole change, which is placed at one of its pools.
 func (in *Input) limitFinding(r rollout.Rollout, message string) model.Finding {
 	f := in.newFinding(r, message)
-	f.Rule, f.Subject, f.Folder = ruleid.TooMany, "", r.Folder
+	f.Rule, f.Subject, f.Folder = TooManyID, "", r.Folder
 	for _, former := range in.formerFindings(r) {
-		former.Rule, former.Subject = ruleid.TooMany, ""
+		former.Rule, former.Subject = TooManyID, ""
 		f.Former = append(f.Former, former)
 	}
 	return f

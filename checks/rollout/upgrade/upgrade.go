@@ -2,8 +2,6 @@
 // templates, so that each pool has one verdict. A change that raises spec.topology.version and edits a
 // variable gets both: the plan says which pools the version reaches, and the comparison of the generated
 // templates says which pools the variable reaches.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package upgrade
 
 import (

@@ -7,8 +7,6 @@
 //
 // Compute says what the topology controller does with an accepted change. NextEdits says how a user
 // can divide a refused change into edits that admission accepts one after another.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package plan
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -26,8 +24,6 @@ type Input struct {
 	// Lowest is the lowest version that a control plane member runs; zero when
 	// all of them run ControlPlane, or when it is not known.
 	Lowest version.Version
-	// ControlPlaneAssumed is true when ControlPlane was not observed.
-	ControlPlaneAssumed bool
 	// ClassKnown is true when the ClusterClass was read.
 	ClassKnown bool
 	// ClassVersions are its kubernetesVersions in the order of the list.

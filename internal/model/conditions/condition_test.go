@@ -17,6 +17,6 @@ func TestOpen(t *testing.T) {
 		"ValidArchPlatform False InvalidArchPlatform CPU arch amd64 is not supported for platform: IBM": false,
 	} {
 		f := append(strings.SplitN(text, " ", 4), "", "")
-		assert.Equal(t, open, Condition{Type: f[0], Status: f[1], Reason: f[2], Message: f[3]}.Open(), text)
+		assert.Equal(t, open, IsAbnormal(Condition{Type: f[0], Status: f[1], Reason: f[2], Message: f[3]}), text)
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // HasStatus reports whether a controller has reported anything from which health can be judged. A new
-// object in a cluster has no such status yet, so ask model.ProvenanceOf where an object comes from.
+// object in a cluster has no such status yet, so ask Object.Provenance where an object comes from.
 func HasStatus(o *model.Object) bool {
 	for _, field := range o.Find("status").Fields() {
 		switch {

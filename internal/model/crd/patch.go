@@ -16,7 +16,7 @@ import (
 //
 // Nothing marks a patch, but it lacks a required field directly below spec. For a complete object, the result is nil.
 func (s *Schema) omissionsOfPatch(o, old *model.Object) []Violation {
-	hasEarlierManifest := old != nil && model.ProvenanceOf(old) == model.Manifest
+	hasEarlierManifest := old != nil && old.Provenance() == model.Manifest
 	changesAPIVersion := old != nil && old.APIVersion != o.APIVersion
 	// A CRD decides, unless an earlier manifest shows a patch. A provider's manifest cannot show that, because
 	// its webhook may fill in the field that is missing.

@@ -88,7 +88,7 @@ func (s *Schema) introducedViolations(o, old *model.Object) []Violation {
 	if len(found) == 0 {
 		return found
 	}
-	if s.fullSchema != nil && model.ProvenanceOf(old) != model.Manifest { // Only a real CRD gives a full schema.
+	if s.fullSchema != nil && old.Provenance() != model.Manifest { // Only a real CRD gives a full schema.
 		return found // The old object is from the cluster, so this is what its API server decides.
 	}
 

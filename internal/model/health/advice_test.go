@@ -64,7 +64,7 @@ func TestAdviceFitsTheCause(t *testing.T) {
 		"the input lacks its machine": {aws.objects()[:theMachine+1], "kubectl logs -n capa-system"},
 	} {
 		a, _ := assess(t, health.Clock{}, append(test.objects, provided("infrastructure", "ExampleCluster", "demo", month, nil))...)
-		if health.LastStep(a) != "" {
+		if a.LastStep != "" {
 			a.Advice = a.Advice[:len(a.Advice)-1]
 		}
 		require.Len(t, a.Advice, 1, name)

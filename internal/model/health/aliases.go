@@ -40,13 +40,11 @@ type (
 	InPlaceUpdate = tree.InPlaceUpdate
 	// InPlaceMachine is the state of one of them.
 	InPlaceMachine = tree.InPlaceMachine
-	// Payload is an ignition payload of a NodePool, with its release.
-	Payload = tree.Payload
 	// AbandonedUpdate is what remains of an update in place after a revert.
 	AbandonedUpdate = tree.AbandonedUpdate
 	// Relations is an index that the pools of a snapshot share.
 	Relations = tree.Relations
-	// Condition is the type behind nodepool.Condition.
+	// Condition is one entry of status.conditions.
 	Condition = conditions.Condition
 )
 
@@ -69,53 +67,39 @@ const (
 
 // The steps.
 const (
-	NoStep                 = steps.NoStep
-	Unpause                = steps.Unpause
-	ApplyClass             = steps.ApplyClass
-	LifecycleHooks         = steps.LifecycleHooks
-	OperatorReconcile      = steps.OperatorReconcile
-	ObserveEdit            = steps.ObserveEdit
-	UpdateMachines         = steps.UpdateMachines
-	ClusterInfrastructure  = steps.ClusterInfrastructure
-	InitializeControlPlane = steps.InitializeControlPlane
-	CreateMachine          = steps.CreateMachine
-	BootstrapData          = steps.BootstrapData
-	CreateInstance         = steps.CreateInstance
-	ServePayload           = steps.ServePayload
-	FetchIgnition          = steps.FetchIgnition
-	JoinNode               = steps.JoinNode
-	MachineConditions      = steps.MachineConditions
-	Remediate              = steps.Remediate
-	DeletionHooks          = steps.DeletionHooks
-	Drain                  = steps.Drain
-	DetachVolumes          = steps.DetachVolumes
-	DeleteInstance         = steps.DeleteInstance
-	DeleteNode             = steps.DeleteNode
-	RemoveFinalizers       = steps.RemoveFinalizers
-	PoolConditions         = steps.PoolConditions
-	CountMachines          = steps.ReachDesiredReplicas
-	RecordCompletion       = steps.RecordCompletion
+	NoStep            = steps.NoStep
+	Unpause           = steps.Unpause
+	ApplyClass        = steps.ApplyClass
+	LifecycleHooks    = steps.LifecycleHooks
+	OperatorReconcile = steps.OperatorReconcile
+	ObserveEdit       = steps.ObserveEdit
+	UpdateMachines    = steps.UpdateMachines
+	BootstrapData     = steps.BootstrapData
+	ServePayload      = steps.ServePayload
+	FetchIgnition     = steps.FetchIgnition
+	JoinNode          = steps.JoinNode
+	MachineConditions = steps.MachineConditions
+	DeletionHooks     = steps.DeletionHooks
+	Drain             = steps.Drain
+	DetachVolumes     = steps.DetachVolumes
+	PoolConditions    = steps.PoolConditions
+	CountMachines     = steps.ReachDesiredReplicas
+	RecordCompletion  = steps.RecordCompletion
 )
 
 // The values of Blocker.Reason.
 const (
 	ByDrain          = steps.ByDrain
 	ByInfrastructure = steps.ByInfrastructure
-	ByBootstrap      = steps.ByBootstrap
-	ByNode           = steps.ByNode
-	ByPreflight      = steps.ByPreflight
 	ByRemediation    = steps.ByRemediation
 	ByHook           = steps.ByHook
 	ByQuota          = steps.ByQuota
-	ByUpdate         = steps.ByUpdate
 	ByPause          = steps.ByPause
-	BySelector       = steps.BySelector
 	ByTopology       = steps.ByTopology
 )
 
 // The kinds of hold.
 const (
-	NoHold          = steps.NoHold
 	HoldPaused      = steps.HoldPaused
 	HoldOnDelete    = steps.HoldOnDelete
 	HoldDeferred    = steps.HoldDeferred
@@ -172,9 +156,6 @@ const MarkedUnhealthy = tree.MarkedUnhealthy
 
 // IsRoutineEvent reports whether an Event cannot explain a problem.
 func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
-
-// Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
-func Draining(m *model.Object) (Condition, bool) { return steps.Draining(m) }
 
 // OnDeleteHold describes the wait of a pool with the strategy OnDelete. namespace is that of its Machines.
 func OnDeleteHold(pool *model.Object, namespace string) Hold {

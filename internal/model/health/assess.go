@@ -32,18 +32,18 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	oldestWait := cause.DiagnoseOldestWait(analysis, diagnosis)
 
 	r := newReport(in, analysis, diagnosis)
-	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
-	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
-	r.Assessment.wait = newWait(analysis, oldestWait)
+	r.Assessment.Headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
+	r.Assessment.Next = r.nextSteps(analysis, diagnosis, plan)
+	r.Assessment.Wait = newWait(analysis, oldestWait)
 	if diagnosis.Health == Progressing && diagnosis.Blamed == nil {
 		r.awaitMachineWithOldError(analysis, diagnosis)
 	}
-	r.Assessment.providerFails = providerFails(analysis, oldestWait)
+	r.Assessment.ProviderFails = providerFails(analysis, oldestWait)
 	silentProvider := cause.SilentProvider(analysis, diagnosis, oldestWait)
 	if warning, found := cause.ProviderWarning(analysis, silentProvider); found {
-		r.Assessment.wait = Wait{Sentence: "the provider has recorded a Warning Event since the pool last changed", Report: newLink(warning)}
-		r.Assessment.providerFails, r.Assessment.waitQuotesEvent = true, true
-		r.Assessment.next = []string{text.AfterProviderWarning(t, warning)}
+		r.Assessment.Wait = Wait{Sentence: ProviderWarningSentence, Report: newLink(warning)}
+		r.Assessment.ProviderFails, r.Assessment.waitQuotesEvent = true, true
+		r.Assessment.Next = []string{text.AfterProviderWarning(t, warning)}
 	}
 	r.machineSteps = findMachineSteps(t, analysis.Steps, cmp.Or(diagnosis.Blamed, oldestWait.Blamed))
 	r.addInPlaceNotes(analysis)
@@ -56,7 +56,7 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.Due = awaitedPools.timer.Due()
 
 	// This comes afterwards, so that it causes no further request or assessment.
-	r.Assessment.obstacle = findObstacle(analysis, diagnosis)
+	r.Assessment.Obstacle = findObstacle(analysis, diagnosis)
 
 	// A second assessment of the pool must start from the same arguments.
 	r.plan = plan
@@ -98,7 +98,6 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Analysis, *otherPools) {
 
 func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Report {
 	// The report's copy of the input includes what the analysis has found.
-	in.Empty = analysis.Tree.WantsNoMachines
 	in.Holds = analysis.Holds
 	in.inPlaceUpdate = analysis.Tree.InPlaceUpdate
 
@@ -116,7 +115,6 @@ func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Re
 	}
 	r.newMachineFailsSilently = cause.NewMachineFailsSilently(analysis, diagnosis)
 	r.Blockers, r.Latent = findBlockers(analysis) // Latent ones would block only the next rollout.
-	r.fillDeprecated(analysis)
 	return r
 }
 
@@ -158,9 +156,9 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		Also:         lists.Map(diagnosis.OtherFailures, newLink),
 		Advice:       text.AdviceBeforeReplacing(analysis, diagnosis, replacement),
 		Notes:        text.Notes(analysis, diagnosis),
-		causeSummary: text.SummarizeCauseWith(analysis, diagnosis, replacement),
-		hidesVersion: analysis.Input.HidesVersion(),
-		lastStep:     cmp.Or(text.AdviceToRemoveHooks(analysis.Tree, diagnosis.Blamed), text.AdviceToReplace(analysis.Tree, replacement)),
+		CauseSummary: text.SummarizeCauseWith(analysis, diagnosis, replacement),
+		HidesVersion: analysis.Input.HidesVersion(),
+		LastStep:     cmp.Or(text.AdviceToRemoveHooks(analysis.Tree, diagnosis.Blamed), text.AdviceToReplace(analysis.Tree, replacement)),
 	}
 	a.Advice = a.withLastStep(a.Advice)
 

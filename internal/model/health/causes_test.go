@@ -32,7 +32,7 @@ func TestDrainReadsTheSameInAMachineAndInANodePool(t *testing.T) {
 			a, _ := assess(t, health.Clock{}, objects...)
 			require.Equal(t, health.Drain, a.Step, message)
 			assert.Equal(t, ago(20), a.Since.Format(time.RFC3339))
-			assert.Contains(t, health.CauseSummaryOf(a).Sentence, want.sentence)
+			assert.Contains(t, a.CauseSummary.Sentence, want.sentence)
 			assert.Contains(t, a.Advice[0], want.advice)
 		}
 	}

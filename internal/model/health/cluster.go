@@ -45,8 +45,8 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 	a := &r.Assessment
 	a.Summary = "The input has no pool of this cluster."
 	a.Rolling = false
-	a.next = nil
-	a.headline = a.Summary
+	a.Next = nil
+	a.Headline = a.Summary
 
 	// A cluster's status need not count machines, so a lack of counts is no problem.
 	link, _ := a.Cause()

@@ -43,63 +43,42 @@ type Assessment struct {
 	// Notes name the status fields that cannot be read, failures that the health does not reflect, and
 	// times that the input lacks.
 	Notes []string
+	// LastStep ends the incident once its cause is gone, such as deleting a failed Machine. Advice ends with it,
+	// and a report must not cut it.
+	LastStep string
+	// RevertNotes are those of Notes that say what remains of a reverted update in place.
+	RevertNotes []string
 
-	// lastStep ends the incident once its cause is gone, such as deleting a failed Machine. Advice ends with it.
-	lastStep string
-
-	// Package-level functions, such as Headline, return these fields, to keep them out of the public API.
-	headline             string
-	next                 []string
-	causeSummary         CauseSummary
-	wait                 Wait          // the oldest unfinished step that is not overdue yet
-	waitQuotesEvent      bool          // see ProviderWarning
-	providerFails        bool          // see ProviderFails
-	obstacle             *Obstacle     // what blocks a pool that does not fail yet
-	needsWorkloadCluster bool          // the cause may lie in the workload cluster, which was not read
-	hidesVersion         bool          // see HidesVersion
-	revertNotes          []string      // those of Notes that are about a reverted update in place
-	observations         []Observation // all abnormal conditions and Events, once Observe has listed them
-	machines             []Machine     // the single Machines that the user asked about
-}
-
-// Texts exposes all texts of an assessment, including unexported ones, so that secrets in them can be masked.
-type Texts struct {
-	Assessment   *Assessment
-	Headline     *string
-	Next         []string
-	CauseSummary *CauseSummary
-	Wait         *Wait
-	Obstacle     *Obstacle
+	// Headline says what the pool is doing, and names its worst problem if it has one.
+	Headline string
+	// Next says what the controllers do next. It is empty while there is Advice.
+	Next []string
+	// CauseSummary is the cause in plain words. It is zero unless the cause is an unmet step.
+	CauseSummary CauseSummary
+	// Wait is the oldest unfinished step that is not overdue yet. It is zero for a pool that fails.
+	Wait            Wait
+	waitQuotesEvent bool // see ProviderWarning
+	// ProviderFails is true if a provider shows an error, in a condition or an Event, that nothing excuses. Each
+	// retry may renew its time, so it need not ever become overdue.
+	ProviderFails bool
+	// Obstacle blocks a pool that does not fail yet. It may be nil.
+	Obstacle *Obstacle
+	// NeedsWorkloadCluster is true if the cause may lie in the workload cluster, which was not read.
+	NeedsWorkloadCluster bool
+	// HidesVersion is true if a MachinePool asks for a version, and nothing shows which one its machines run.
+	HidesVersion bool
+	// Observations are the abnormal conditions and Events that Observe has found, the most significant first.
 	Observations []Observation
-	Machines     []Machine
+	// Machines are those that the user asked about, which AssessMachine adds.
+	Machines []Machine
 }
-
-// TextsOf returns references to the assessment's texts, not copies.
-func TextsOf(a *Assessment) Texts {
-	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, CauseSummary: &a.causeSummary, Wait: &a.wait, Obstacle: a.obstacle, Observations: a.observations, Machines: a.machines}
-}
-
-// Headline says what a pool is doing, and names its worst problem if it has one.
-func Headline(a Assessment) string { return a.headline }
-
-// Next says what the controllers do next. It is empty while there is Advice.
-func Next(a Assessment) []string { return a.next }
-
-// LastStep returns the step that ends the incident, or "". Advice ends with it, and a report must not cut it.
-func LastStep(a Assessment) string { return a.lastStep }
 
 func (a Assessment) withLastStep(advice []string) []string {
-	if a.lastStep == "" {
+	if a.LastStep == "" {
 		return advice
 	}
-	return append(advice, a.lastStep)
+	return append(advice, a.LastStep)
 }
-
-// CauseSummaryOf returns the cause in plain words. It is zero unless the cause is an unmet step.
-func CauseSummaryOf(a Assessment) CauseSummary { return a.causeSummary }
-
-// HidesVersion reports whether a MachinePool asks for a version, and nothing shows which one its machines run.
-func HidesVersion(a Assessment) bool { return a.hidesVersion }
 
 // Cause is the first link of the chain.
 func (a Assessment) Cause() (Link, bool) {
@@ -115,19 +94,6 @@ type Report struct {
 	Assessment Assessment
 	// Blockers block the pool's pending work. Latent ones block nothing now, but would block the next rollout.
 	Blockers, Latent []Blocker
-
-	// Expect says whether a lack of progress is a stall.
-	//
-	// Deprecated: Read Assessment.Pending and Assessment.Due.
-	Expect expectation
-	// Stuck describes a deletion that does not end, a remediation loop or a stall.
-	//
-	// Deprecated: Read Assessment.Chain.
-	Stuck diagnosis
-	// Overdue are the conditions that have been abnormal for longer than their limit.
-	//
-	// Deprecated: Read Assessment.Chain and Assessment.Also.
-	Overdue []Problem
 
 	// reported are the steps that are overdue or listed as blockers, in step order.
 	reported []reportedStep
@@ -148,7 +114,7 @@ type Report struct {
 
 	// missingObjects would explain the cause, but are not in the input.
 	missingObjects []model.Reference
-	// missingForObserve would complete Assessment.observations, but are not in the input.
+	// missingForObserve would complete Assessment.Observations, but are not in the input.
 	missingForObserve []model.Reference
 
 	// plan and callerHolds are what the caller told Assess about the rollout and its intended waits. They
@@ -165,7 +131,7 @@ func Unassessed() *Report {
 		Health:     Unknown,
 		Summary:    "The pool cannot be read.",
 		WaitingFor: "a pool that can be read",
-		headline:   "The pool cannot be read.",
+		Headline:   "The pool cannot be read.",
 	}}
 }
 

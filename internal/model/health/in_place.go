@@ -8,18 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 )
 
-// RevertNotes returns those of a pool's notes that say what remains of a reverted update in place.
-func RevertNotes(a Assessment) []string { return a.revertNotes }
-
 // addInPlaceNotes adds what the health of a NodePool does not say about its update in place.
 func (r *Report) addInPlaceNotes(analysis cause.Analysis) {
 	a := &r.Assessment
-	a.revertNotes = text.RevertNotes(analysis.Tree)
-	a.Notes = append(a.Notes, a.revertNotes...)
+	a.RevertNotes = text.RevertNotes(analysis.Tree)
+	a.Notes = append(a.Notes, a.RevertNotes...)
 
 	if a.Health == Progressing && steps.InPlaceDrainMayBeHidden(analysis.Input, analysis.Steps) {
 		a.Notes = append(a.Notes, hiddenDrainNote(r))
-		a.needsWorkloadCluster = true
+		a.NeedsWorkloadCluster = true
 	}
 }
 
@@ -28,16 +25,16 @@ func (r *Report) addInPlaceNotes(analysis cause.Analysis) {
 func (r *Report) refineInPlaceUpdate(refined *Report) {
 	a := &r.Assessment
 	a.Notes = slices.DeleteFunc(slices.Clone(a.Notes), func(note string) bool {
-		return note == hiddenDrainNote(r) || slices.Contains(a.revertNotes, note)
+		return note == hiddenDrainNote(r) || slices.Contains(a.RevertNotes, note)
 	})
-	a.revertNotes = refined.Assessment.revertNotes
+	a.RevertNotes = refined.Assessment.RevertNotes
 
 	r.inPlaceUpdate = refined.inPlaceUpdate
 	r.machineSteps = refined.machineSteps
 	if updated := refined.Assessment; updated.Health == a.Health {
 		a.Counts = updated.Counts
 		a.Summary = updated.Summary
-		a.obstacle = updated.obstacle
+		a.Obstacle = updated.Obstacle
 	}
 }
 

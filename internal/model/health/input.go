@@ -48,8 +48,6 @@ type Input struct {
 	Counts   Counts
 	Work     Work
 	Paused   bool
-	// Empty is true if the pool is meant to have no machines. Assess sets it.
-	Empty bool
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
 	// Owed is an action that a controller must take before a rollout begins or ends, or nil.

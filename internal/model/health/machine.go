@@ -36,8 +36,5 @@ func AssessMachine(r *Report, machine *model.Object) {
 			assessed.Advice = text.Advice(analysis, diagnosis)
 		}
 	}
-	r.Assessment.machines = append(r.Assessment.machines, assessed)
+	r.Assessment.Machines = append(r.Assessment.Machines, assessed)
 }
-
-// MachinesOf returns the assessments that AssessMachine has added.
-func MachinesOf(a Assessment) []Machine { return a.machines }

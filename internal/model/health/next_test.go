@@ -42,8 +42,8 @@ func TestHeadlineAndNextAreThoseOfAnyKind(t *testing.T) {
 
 		for kind, objects := range map[string][]fields{"MachineDeployment": test.objects(), "NodePool": append(test.objects(), owner)} {
 			a, _ := assess(t, health.Clock{}, objects...)
-			assert.Equal(t, test.headline, health.Headline(a), "%s, %s", name, kind)
-			assert.Equal(t, test.next, health.Next(a), "%s, %s", name, kind)
+			assert.Equal(t, test.headline, a.Headline, "%s, %s", name, kind)
+			assert.Equal(t, test.next, a.Next, "%s, %s", name, kind)
 		}
 	}
 }
@@ -52,7 +52,7 @@ func TestPoolAloneDoesNotPromiseThatNothingRolls(t *testing.T) {
 	a, _ := assess(t, health.Clock{}, running().objects()[thePool])
 
 	assert.Equal(t, health.Healthy, a.Health)
-	assert.Equal(t, "The input does not show whether a rollout is pending.", health.Headline(a))
+	assert.Equal(t, "The input does not show whether a rollout is pending.", a.Headline)
 }
 
 func TestRoutineWaitIsReportedWithoutAdvice(t *testing.T) {

@@ -26,7 +26,7 @@ func Observe(r *Report) []*model.Object {
 
 	t := r.fullTree()
 	objects := t.Objects()
-	r.Assessment.observations = rankObservations(append(lists.FlatMap(objects, chain.EvidenceOf), chain.EvidenceOfFormerMachines(t)...))
+	r.Assessment.Observations = rankObservations(append(lists.FlatMap(objects, chain.EvidenceOf), chain.EvidenceOfFormerMachines(t)...))
 
 	r.missingForObserve = tree.UnresolvedReferences(objects...)
 	for _, o := range t.PoolLevelObjects {
@@ -34,9 +34,6 @@ func Observe(r *Report) []*model.Object {
 	}
 	return lists.Map(objects, func(o *tree.Object) *model.Object { return o.Object })
 }
-
-// ObservationsOf returns what Observe has found, the most significant first.
-func ObservationsOf(a Assessment) []Observation { return a.observations }
 
 // MissingForObserve lists the objects that Observe would have read, but are not in the input.
 func MissingForObserve(r *Report) []model.Reference { return lists.Distinct(r.missingForObserve) }

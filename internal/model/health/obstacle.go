@@ -17,9 +17,6 @@ type Obstacle struct {
 	Sentence, Brief string
 }
 
-// ObstacleOf returns nil if nothing blocks the pool, or if it fails and so has a cause.
-func ObstacleOf(a Assessment) *Obstacle { return a.obstacle }
-
 func findObstacle(analysis cause.Analysis, diagnosis cause.Diagnosis) *Obstacle {
 	blocker := cause.DiagnoseBlocker(analysis, diagnosis)
 	if blocker.Blamed == nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 )
 
 // world is a Cluster with a MachineDeployment of one machine, whose parts a test fills in.
@@ -254,23 +255,23 @@ const stuck, degraded = health.Stuck, health.Degraded
 
 func limitCases() map[string]limitCase {
 	return map[string]limitCase{
-		"cluster infrastructure is silent": {limits.ClusterInfrastructure, 30, stuck, health.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
+		"cluster infrastructure is silent": {limits.ClusterInfrastructure, 30, stuck, steps.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
 			return newCluster(n, "InfrastructureReady", provided("infrastructure", "ExampleCluster", "demo", n, nil)).objects()
 		}},
-		"cluster infrastructure fails": {limits.InfrastructureFault, 10, stuck, health.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
+		"cluster infrastructure fails": {limits.InfrastructureFault, 10, stuck, steps.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
 			return newCluster(n, "InfrastructureReady", provided("infrastructure", "ExampleCluster", "demo", n, []fields{severe(cond(n, "Network False Odd"))})).objects()
 		}},
-		"control plane is not in the input": {limits.ControlPlane, 30, stuck, health.InitializeControlPlane, "Cluster/demo", func(n int) []fields {
+		"control plane is not in the input": {limits.ControlPlane, 30, stuck, steps.InitializeControlPlane, "Cluster/demo", func(n int) []fields {
 			return newCluster(n, "ControlPlaneInitialized").objects()
 		}},
-		"control plane has a late step": {limits.BootstrapData, 10, stuck, health.InitializeControlPlane, "Machine/first", func(n int) []fields {
+		"control plane has a late step": {limits.BootstrapData, 10, stuck, steps.InitializeControlPlane, "Machine/first", func(n int) []fields {
 			first := object("Machine", "first", n, fields{"ownerReferences": []fields{{"kind": "KubeadmControlPlane", "name": "plane"}}}, fields{"version": "v1.33.1"},
 				fields{"conditions": []fields{cond(n, "BootstrapConfigReady False Odd")}})
 			starting := plane("v1.33.1")
 			starting["status"] = fields{"replicas": 1, "availableReplicas": 0}
 			return newCluster(n+5, "ControlPlaneInitialized", starting, first).objects()
 		}},
-		"preflight check": {limits.Blocked, 2, stuck, health.CreateMachine, "MachineSet/set", func(n int) []fields {
+		"preflight check": {limits.Blocked, 2, stuck, steps.CreateMachine, "MachineSet/set", func(n int) []fields {
 			w := running()
 			w.pool, w.set = []fields{cond(n, "ScalingUp True")}, []fields{cond(n, `ScalingUp True ScalingUp is blocked because: ("Skew" preflight check failed)`)}
 			return w.objects()
@@ -278,55 +279,55 @@ func limitCases() map[string]limitCase {
 		"bootstrap data": {limits.BootstrapData, 10, stuck, health.BootstrapData, "ExampleConfig/m", func(n int) []fields {
 			return world{age: n, machine: []fields{cond(n, "BootstrapConfigReady False NotReady")}, infra: []fields{cond(n, "Ready False Odd it failed")}}.objects()
 		}},
-		"instance is silent": {limits.Instance, 15, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields { return lacksInstance(n).objects() }},
-		"instance advanced": {limits.Instance, 15, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance is silent": {limits.Instance, 15, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields { return lacksInstance(n).objects() }},
+		"instance advanced": {limits.Instance, 15, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n+30, cond(n, "Ready False Odd error: failed")).objects()
 		}},
-		"instance of a new cluster": {limits.NewCluster, 30, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance of a new cluster": {limits.NewCluster, 30, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			w := lacksInstance(n)
 			w.clusterAge = w.age + 5
 			return w.objects()
 		}},
-		"instance reports a normal wait as an error": {limits.Instance, 15, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance reports a normal wait as an error": {limits.Instance, 15, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n, severe(cond(n, "Ready False Odd")), severe(cond(n, "VMAddressesAssigned False Odd"))).objects()
 		}},
-		"instance keeps changing its reason": {limits.ChangingWait, 120, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance keeps changing its reason": {limits.ChangingWait, 120, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n, cond(0, "Ready False Odd")).objects()
 		}},
-		"instance fails": {limits.MachineFault, 2, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance fails": {limits.MachineFault, 2, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n+5, severe(cond(n, "Ready False Odd"))).objects()
 		}},
-		"instance fails anew at each retry": {limits.RenewedFault, 30, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance fails anew at each retry": {limits.RenewedFault, 30, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n, severe(cond(0, "Ready False Odd"))).objects()
 		}},
-		"instance fails while another part succeeds": {limits.MachineFault, 2, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance fails while another part succeeds": {limits.MachineFault, 2, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n+5, severe(cond(n, "Booted False Odd")), cond(0, "Credentials True")).objects()
 		}},
-		"instance waits while another part keeps succeeding": {limits.ChangingWait, 120, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance waits while another part keeps succeeding": {limits.ChangingWait, 120, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n+5, cond(n, "Booted False Odd"), cond(0, "Credentials True")).objects()
 		}},
-		"instance has harmless conditions": {limits.Instance, 15, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+		"instance has harmless conditions": {limits.Instance, 15, stuck, steps.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			disk := provided("infrastructure", "Disk", "d", n, []fields{cond(n, "Running False Completed Import Complete"), cond(n, "Healthy Unknown Unknown")})
 			disk["metadata"].(fields)["ownerReferences"] = []fields{{"kind": "ExampleMachine", "name": "m"}}
 			return append(lacksInstance(n).objects(), disk)
 		}},
-		"Machine without a status": {limits.SilentMachine, 60, stuck, health.CreateMachine, "Machine/m", func(n int) []fields {
+		"Machine without a status": {limits.SilentMachine, 60, stuck, steps.CreateMachine, "Machine/m", func(n int) []fields {
 			objects := world{age: n}.objects()
 			delete(objects[theMachine], "status")
 			return objects
 		}},
-		"bare metal": {limits.BareMetal, 60, stuck, health.CreateInstance, "Metal3Machine/m", func(n int) []fields {
+		"bare metal": {limits.BareMetal, 60, stuck, steps.CreateInstance, "Metal3Machine/m", func(n int) []fields {
 			w := lacksInstance(n)
 			w.infraKind = "Metal3Machine"
 			return w.objects()
 		}},
-		"host records a reboot as an error": {limits.BareMetal, 60, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+		"host records a reboot as an error": {limits.BareMetal, 60, stuck, steps.CreateInstance, "Host/h", func(n int) []fields {
 			return withHost(lacksInstance(n), fields{"errorType": "ssh reboot triggered", "errorMessage": "just now"})
 		}},
-		"host records an error": {limits.MachineFault, 2, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+		"host records an error": {limits.MachineFault, 2, stuck, steps.CreateInstance, "Host/h", func(n int) []fields {
 			return withHost(lacksInstance(n), fields{"errorType": "registration error", "errorMessage": "no disk"})
 		}},
-		"host has its conditions in its spec": {limits.BareMetal, 60, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+		"host has its conditions in its spec": {limits.BareMetal, 60, stuck, steps.CreateInstance, "Host/h", func(n int) []fields {
 			return withHost(lacksInstance(n), fields{"conditions": []fields{cond(n, "Provisioned False Odd")}})
 		}},
 		"Machine without conditions": {limits.SilentMachine, 60, stuck, health.BootstrapData, "ExampleConfig/m", func(n int) []fields {
@@ -347,7 +348,7 @@ func limitCases() map[string]limitCase {
 		"known condition":    {limits.MachineCondition, 10, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "HealthCheckSucceeded False")).objects() }},
 		"unlisted condition": {limits.ProviderCondition, 60, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "Probed Unknown Odd waits")).objects() }},
 		"unlisted fault":     {limits.ProviderConditionFault, 30, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "DiskDegraded True")).objects() }},
-		"remediation":        {limits.Blocked, 2, degraded, health.Remediate, "Machine/m", func(n int) []fields { return running(cond(n, "OwnerRemediated False")).objects() }},
+		"remediation":        {limits.Blocked, 2, degraded, steps.Remediate, "Machine/m", func(n int) []fields { return running(cond(n, "OwnerRemediated False")).objects() }},
 		"counted by the pool": {limits.Summary, 30, degraded, health.CountMachines, "MachineDeployment/workers", func(n int) []fields {
 			return world{age: month, status: fields{"phase": "Running"}, machine: []fields{cond(n, "NodeHealthy True")}}.objects()
 		}},
@@ -371,24 +372,24 @@ func limitCases() map[string]limitCase {
 		"drain":              {limits.Drain, 15, stuck, health.Drain, "Machine/m", func(n int) []fields { return leaving(n, "DrainingNode * Pod error-pages/a").objects() }},
 		"refused eviction":   {limits.Drain, 15, stuck, health.Drain, "Machine/m", func(n int) []fields { return leaving(n, "DrainingNode cannot evict pod as it would").objects() }},
 		"volumes":            {limits.Deletion, 10, stuck, health.DetachVolumes, "Machine/m", func(n int) []fields { return leaving(n, "WaitingForVolumeDetach").objects() }},
-		"deletion of a Node": {limits.Deletion, 10, stuck, health.DeleteNode, "Machine/m", func(n int) []fields { return leaving(n, "DeletingNode").objects() }},
+		"deletion of a Node": {limits.Deletion, 10, stuck, steps.DeleteNode, "Machine/m", func(n int) []fields { return leaving(n, "DeletingNode").objects() }},
 		"drain with a timeout": {limits.AfterTimeout, 32, stuck, health.Drain, "Machine/m", func(n int) []fields {
 			return withSpec(leaving(n, "DrainingNode").objects(), theMachine, fields{"deletion": fields{"nodeDrainTimeoutSeconds": 1800}})
 		}},
 		"volumes with a timeout of the older API": {limits.AfterTimeout, 22, stuck, health.DetachVolumes, "Machine/m", func(n int) []fields {
 			return withSpec(leaving(n, "WaitingForVolumeDetach").objects(), theMachine, fields{"nodeVolumeDetachTimeout": "20m"})
 		}},
-		"deletion of a bare metal instance": {limits.BareMetal, 60, stuck, health.DeleteInstance, "Machine/m", func(n int) []fields {
+		"deletion of a bare metal instance": {limits.BareMetal, 60, stuck, steps.DeleteInstance, "Machine/m", func(n int) []fields {
 			w := leaving(n, "WaitingForInfrastructureDeletion")
 			w.infraKind = "Metal3Machine"
 			return w.objects()
 		}},
-		"deletion of an instance": {limits.Deletion, 10, stuck, health.DeleteInstance, "ExampleMachine/m", func(n int) []fields {
+		"deletion of an instance": {limits.Deletion, 10, stuck, steps.DeleteInstance, "ExampleMachine/m", func(n int) []fields {
 			objects := leaving(n+20, "WaitingForInfrastructureDeletion").objects()
 			objects[5]["metadata"].(fields)["deletionTimestamp"] = ago(n)
 			return objects
 		}},
-		"finalizer": {limits.Finalizers, 30, stuck, health.RemoveFinalizers, "MachineDeployment/workers", func(n int) []fields { return scene{deleted: n}.objects() }},
+		"finalizer": {limits.Finalizers, 30, stuck, steps.RemoveFinalizers, "MachineDeployment/workers", func(n int) []fields { return scene{deleted: n}.objects() }},
 
 		"no progress": {limits.NoProgress, 120, stuck, health.CountMachines, "MachineDeployment/workers", func(n int) []fields {
 			w := running()
@@ -416,16 +417,16 @@ func limitCases() map[string]limitCase {
 		"topology holds an upgrade": {limits.Blocked, 2, stuck, health.ApplyClass, "Cluster/demo", func(n int) []fields { return topology(n, "v1.34.1", "ReconcileFailed") }},
 		"lifecycle hook":            {limits.Topology, 10, stuck, health.LifecycleHooks, "Cluster/demo", func(n int) []fields { return topology(n, "v1.34.1", "LifecycleHookBlocking") }},
 
-		"MachinePool fails": {limits.InfrastructureFault, 10, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
+		"MachinePool fails": {limits.InfrastructureFault, 10, stuck, steps.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
 			return machinePool(month, true, nil, []fields{severe(cond(n, "Group False Odd"))})
 		}},
-		"EKS never finishes the control plane": {limits.AwaitedControlPlane, 120, stuck, health.CreateInstance, "AWSManagedMachinePool/workers", func(n int) []fields {
+		"EKS never finishes the control plane": {limits.AwaitedControlPlane, 120, stuck, steps.CreateInstance, "AWSManagedMachinePool/workers", func(n int) []fields {
 			return heldNodeGroup(n, cond(n, "EKSControlPlaneUpdating True"))
 		}},
-		"EKS still refuses the pool after the control plane": {limits.InfrastructureFault, 10, stuck, health.CreateInstance, "AWSManagedMachinePool/workers", func(n int) []fields {
+		"EKS still refuses the pool after the control plane": {limits.InfrastructureFault, 10, stuck, steps.CreateInstance, "AWSManagedMachinePool/workers", func(n int) []fields {
 			return heldNodeGroup(n+70, routine(cond(n, "EKSControlPlaneUpdating False updated")))
 		}},
-		"MachinePool is never provisioned": {limits.Summary, 30, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
+		"MachinePool is never provisioned": {limits.Summary, 30, stuck, steps.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
 			return machinePool(n, false, []fields{cond(n, "InfrastructureReady False NotReady")}, nil)
 		}},
 		"MachinePool is updated by its provider": {limits.NoProgress, 120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
@@ -443,7 +444,7 @@ func limitCases() map[string]limitCase {
 		"provider does not add instances to many": {limits.NoProgress, 120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
 			return largePool(12, fields{"conditions": []fields{cond(n, "PoolUpdating True")}})
 		}},
-		"scale set of many instances has failed": {limits.InfrastructureFault, 10, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
+		"scale set of many instances has failed": {limits.InfrastructureFault, 10, stuck, steps.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
 			return largePool(17, fields{"provisioningState": "Failed", "conditions": []fields{routine(cond(n, "Ready False Odd"))}})
 		}},
 		"only a field shows the update": {limits.InstanceUpdate, 170, stuck, health.CountMachines, "MachinePool/workers", func(n int) []fields {
@@ -474,7 +475,7 @@ func limitCases() map[string]limitCase {
 			objects[0]["status"].(fields)["initialization"].(fields)["bootstrapDataSecretCreated"] = false
 			return append(objects, provided("bootstrap", "ExampleConfig", "workers", n, nil))
 		}},
-		"MachinePool waits for its cluster": {limits.ClusterInfrastructure, 30, stuck, health.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
+		"MachinePool waits for its cluster": {limits.ClusterInfrastructure, 30, stuck, steps.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
 			cluster := newCluster(n, "InfrastructureReady").objects()[theCluster]
 			return append(machinePool(n, false, []fields{cond(n, "BootstrapReady False Odd")}, nil), cluster, provided("infrastructure", "ExampleCluster", "demo", n, nil))
 		}},
@@ -505,17 +506,17 @@ func limitCases() map[string]limitCase {
 			objects := withSpec(scene{machines: []machine{booting}}.objects(), 0, fields{"infrastructureRef": ref("infrastructure", "AzureMachine", "m0")})
 			return append(objects, nodePool("bbbbbbbb", fields{"replicas": 2}, 0, cond(n, "ReachedIgnitionEndpoint False ignitionNotReached")))
 		}},
-		"NodePool alone repeats a provider's failure": {limits.PoolCondition, 10, stuck, health.CreateInstance, "NodePool/workers", func(n int) []fields {
+		"NodePool alone repeats a provider's failure": {limits.PoolCondition, 10, stuck, steps.CreateInstance, "NodePool/workers", func(n int) []fields {
 			return []fields{nodePool("aaaaaaaa", fields{"replicas": 3}, 2, cond(n, "AllMachinesReady False InstanceProvisionFailed,WaitingForInfrastructure"))}
 		}},
-		"NodePool alone waits for its first instances": {limits.Instance, 15, stuck, health.CreateInstance, "NodePool/workers", func(n int) []fields {
+		"NodePool alone waits for its first instances": {limits.Instance, 15, stuck, steps.CreateInstance, "NodePool/workers", func(n int) []fields {
 			return []fields{hostedCluster(), nodePool("aaaaaaaa", fields{"replicas": 2}, 0, cond(n, "AllMachinesReady False Odd"))}
 		}},
-		"NodePool alone waits for hosts": {limits.BareMetalSummary, 70, stuck, health.CreateInstance, "NodePool/workers", func(n int) []fields {
+		"NodePool alone waits for hosts": {limits.BareMetalSummary, 70, stuck, steps.CreateInstance, "NodePool/workers", func(n int) []fields {
 			spec := fields{"replicas": 2, "platform": fields{"type": "Agent"}}
 			return []fields{hostedCluster(), nodePool("aaaaaaaa", spec, 0, cond(n, "AllMachinesReady False Odd"))}
 		}},
-		"NodePool alone rolls": {limits.RolloutSummary, 120, stuck, health.CreateInstance, "NodePool/workers", func(n int) []fields {
+		"NodePool alone rolls": {limits.RolloutSummary, 120, stuck, steps.CreateInstance, "NodePool/workers", func(n int) []fields {
 			return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "UpdatingConfig True"), cond(n, "AllMachinesReady False Odd"), cond(0, "AllNodesHealthy False Odd"))}
 		}},
 		"new machine has the old kubelet": {limits.MachineCondition, int(limits.MachineCondition.Duration().Minutes()), stuck, health.MachineConditions, "Machine/m", func(n int) []fields {
@@ -529,7 +530,7 @@ func limitCases() map[string]limitCase {
 			objects := scene{machines: []machine{healthy, healthy}, deployment: []fields{outdated}}.objects()
 			return append(objects, nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "UpdatingConfig True")))
 		}},
-		"host is imaged although its machine is Ready": {limits.BareMetal, 60, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+		"host is imaged although its machine is Ready": {limits.BareMetal, 60, stuck, steps.CreateInstance, "Host/h", func(n int) []fields {
 			w := lacksNode(n)
 			w.status = fields{"phase": "Provisioning"}
 			w.infra = []fields{cond(n, "Ready True")}
@@ -538,12 +539,12 @@ func limitCases() map[string]limitCase {
 		"Machine is updated in place": {limits.MachineUpdate, 120, degraded, health.MachineConditions, "Machine/m", func(n int) []fields {
 			return running(cond(n, "Updating True")).objects()
 		}},
-		"pool of a deleted cluster": {limits.ClusterDeletion, 60, stuck, health.RemoveFinalizers, "Cluster/demo", func(n int) []fields {
+		"pool of a deleted cluster": {limits.ClusterDeletion, 60, stuck, steps.RemoveFinalizers, "Cluster/demo", func(n int) []fields {
 			objects := running().objects()
 			objects[theCluster]["metadata"].(fields)["deletionTimestamp"] = ago(n)
 			return objects
 		}},
-		"control plane never ends its work": {limits.AdvancingControlPlane, day, stuck, health.InitializeControlPlane, "Cluster/demo", func(n int) []fields {
+		"control plane never ends its work": {limits.AdvancingControlPlane, day, stuck, steps.InitializeControlPlane, "Cluster/demo", func(n int) []fields {
 			starting := plane("v1.33.1")
 			starting["status"] = fields{"replicas": 1, "availableReplicas": 0}
 			fresh := object("Machine", "first", 1, fields{"ownerReferences": []fields{{"kind": "KubeadmControlPlane", "name": "plane"}}}, fields{"version": "v1.33.1"},

@@ -121,7 +121,7 @@ func TestARefusedEvictionIsTheObstacleBesideAnOlderWait(t *testing.T) {
 	booting := machine{age: 3, noNode: true}
 	objects, _ := midRollout(everyFourMinutes, 2, booting)
 	r, _ := explainPool(t, health.Clock{}, objects...)
-	assert.Nil(t, health.ObstacleOf(r.Assessment))
+	assert.Nil(t, r.Assessment.Obstacle)
 
 	objects, _ = midRollout(everyFourMinutes, 2, booting, refusedDrain)
 	r, _ = explainPool(t, health.Clock{}, objects...)
@@ -129,6 +129,6 @@ func TestARefusedEvictionIsTheObstacleBesideAnOlderWait(t *testing.T) {
 		Object:   "Machine/m9",
 		Sentence: "PodDisruptionBudget payments/ledger blocks the drain of m9: the budget needs 3 healthy pods and has 3",
 		Brief:    "budget payments/ledger blocks a drain",
-	}, health.ObstacleOf(r.Assessment))
+	}, r.Assessment.Obstacle)
 	assert.Zero(t, minutesLeft(r))
 }

@@ -49,19 +49,12 @@ func (r *Report) awaitMachineWithOldError(analysis cause.Analysis, diagnosis cau
 	}
 
 	a := &r.Assessment
-	a.wait = newWait(analysis, cause.DiagnoseMachine(analysis, m))
-	a.wait.Fix = ""
+	a.Wait = newWait(analysis, cause.DiagnoseMachine(analysis, m))
+	a.Wait.Fix = ""
 	if len(a.Advice) == 0 {
-		a.next = []string{text.AdviceAfterCorrection(analysis, m)}
+		a.Next = []string{text.AdviceAfterCorrection(analysis, m)}
 	}
 }
-
-// WaitOf returns the pool's oldest wait. It is zero for a pool that fails, or waits for nothing.
-func WaitOf(a Assessment) Wait { return a.wait }
-
-// ProviderFails reports whether a provider shows an error, in a condition or an Event, that nothing excuses. Each
-// retry may renew its time, so it need not ever become overdue.
-func ProviderFails(a Assessment) bool { return a.providerFails }
 
 func providerFails(analysis cause.Analysis, oldestWait cause.Diagnosis) bool {
 	if text.HasSpecialCase(analysis, steps.AwaitsControlPlaneUpgrade) {
@@ -73,5 +66,8 @@ func providerFails(analysis cause.Analysis, oldestWait cause.Diagnosis) bool {
 	return analysis.Input.ShowsProviderError() || slices.ContainsFunc(oldestWait.Chain, isErrorOfProvider)
 }
 
+// ProviderWarningSentence introduces the Event that ProviderWarning returns.
+const ProviderWarningSentence = "the provider has recorded a Warning Event since the pool last changed"
+
 // ProviderWarning returns the Warning Event that is the only sign of a refused update, if there is one.
-func ProviderWarning(a Assessment) (_ Link, found bool) { return a.wait.Report, a.waitQuotesEvent }
+func (a Assessment) ProviderWarning() (_ Link, found bool) { return a.Wait.Report, a.waitQuotesEvent }

@@ -25,17 +25,17 @@ func TestLimitChoosesOnlyTheHealth(t *testing.T) {
 		require.Equal(t, health.Progressing, early.Health, name)
 		require.Equal(t, health.Stuck, late.Health, name)
 
-		wait := health.WaitOf(early)
-		assert.Equal(t, health.CauseSummaryOf(late).Sentence, wait.Sentence, name)
+		wait := early.Wait
+		assert.Equal(t, late.CauseSummary.Sentence, wait.Sentence, name)
 		assert.Equal(t, late.Chain[0].String(), wait.Report.String(), name)
-		assert.Zero(t, health.WaitOf(late), name)
+		assert.Zero(t, late.Wait, name)
 	}
 }
 
 func TestEveryLateStepHasAPlainSentence(t *testing.T) {
 	for name, test := range limitCases() {
 		if a, _ := assess(t, health.Clock{}, test.at(test.limit+1)...); a.Step != steps.NoStep {
-			assert.Regexp(t, `^\w[^{]+$`, health.CauseSummaryOf(a).Sentence, name)
+			assert.Regexp(t, `^\w[^{]+$`, a.CauseSummary.Sentence, name)
 		}
 	}
 }

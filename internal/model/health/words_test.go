@@ -182,7 +182,7 @@ func (d dump) neutralize(t *testing.T) string {
 		}
 		for j, c := range conditions.Of(o) {
 			// Cluster API defines these reasons, so they may decide.
-			if c.Generic() {
+			if conditions.HasGenericReason(c) {
 				continue
 			}
 			if conditions.AwaitedPrerequisite(c) != conditions.NoPrerequisite {

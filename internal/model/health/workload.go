@@ -41,9 +41,6 @@ type Evidence struct {
 // which would triple the dependencies of a program that only imports the rules.
 type EvidenceFinder func(*Report, cause.Analysis, cause.Diagnosis) Evidence
 
-// NeedsWorkloadCluster reports whether the cause may lie in the workload cluster, which was not read.
-func NeedsWorkloadCluster(a Assessment) bool { return a.needsWorkloadCluster }
-
 // MachineNamespace is where a pool's Machines and their MachineDrainRules are.
 func MachineNamespace(r *Report) string {
 	ownerOfMachines := cmp.Or(r.Workload, r.Pool) // a NodePool's MachineDeployment is in another namespace
@@ -59,7 +56,7 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 	}
 
 	a := &r.Assessment
-	a.needsWorkloadCluster = false
+	a.NeedsWorkloadCluster = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
 
 	// The new explanation fits the report only if it is for the same health.
@@ -67,10 +64,10 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 		a.Step = updated.Step
 		a.Chain = updated.Chain
 		a.Also = updated.Also
-		a.Advice, a.lastStep, a.next = updated.Advice, updated.lastStep, updated.next
+		a.Advice, a.LastStep, a.Next = updated.Advice, updated.LastStep, updated.Next
 		r.takeAdviceOfBlockers(refined)
-		a.causeSummary = updated.causeSummary
-		a.wait = updated.wait
+		a.CauseSummary = updated.CauseSummary
+		a.Wait = updated.Wait
 	}
 	return refined.unavailable
 }
@@ -97,7 +94,7 @@ func (r *Report) addWorkloadEvidence(analysis cause.Analysis, diagnosis, oldestW
 	switch {
 	case analysis.Tree.WorkloadCluster() == nil:
 		if diagnosis.MayBeCausedInWorkloadCluster() || diagnosis.MayBeCausedByStorageDriver() {
-			r.Assessment.needsWorkloadCluster = true
+			r.Assessment.NeedsWorkloadCluster = true
 		}
 	case isOnlyWaiting:
 		r.refineWait(*oldestWait.Blamed, find(r, analysis, oldestWait))
@@ -113,15 +110,15 @@ func (r *Report) refineWait(awaited steps.Unmet, evidence Evidence) {
 	}
 
 	a := &r.Assessment
-	a.wait.Sentence = evidence.Cause
-	a.wait.Fix = evidence.Fix
+	a.Wait.Sentence = evidence.Cause
+	a.Wait.Fix = evidence.Fix
 	if evidence.Report != nil {
-		a.wait.Report = *evidence.Report
+		a.Wait.Report = *evidence.Report
 	}
 	a.Notes = slices.Insert(a.Notes, 0, evidence.Cause)
 
 	if awaited.SpecialCase == steps.InPlaceDrain { // Of other drains, the Machine reports the obstacle.
-		a.obstacle = &Obstacle{Object: awaited.Object.Subject(), Sentence: evidence.Cause, Brief: "the drain of Node " + awaited.Object.Node.Name + " is blocked"}
+		a.Obstacle = &Obstacle{Object: awaited.Object.Subject(), Sentence: evidence.Cause, Brief: "the drain of Node " + awaited.Object.Node.Name + " is blocked"}
 	}
 }
 
@@ -132,7 +129,7 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 	}
 
 	a := &r.Assessment
-	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
+	a.CauseSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.CauseSummary.Brief, evidence.Cause)}
 	r.newMachineFailsSilently = false
 	stuckStep := *diagnosis.Blamed
 	fix := text.DrainFix(t, stuckStep, evidence.Fix, evidence.ProtectsData) // for a drain, this adds a hint about its timeout

@@ -119,13 +119,13 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 		require.NoError(t, err)
 
 		r, _ := explainPool(t, health.Clock{}, test.objects...)
-		assert.Equal(t, r.Assessment.Health != health.Progressing, health.NeedsWorkloadCluster(r.Assessment), name)
+		assert.Equal(t, r.Assessment.Health != health.Progressing, r.Assessment.NeedsWorkloadCluster, name)
 		unavailable := health.Refine(r, cluster, pods.Find)
 
 		a := r.Assessment
-		got := fmt.Sprintf("cause: %s\n%v\nadvice: %v\nnotes: %v\nunavailable: %v", health.CauseSummaryOf(a).Sentence, a.Chain, a.Advice, a.Notes, unavailable)
+		got := fmt.Sprintf("cause: %s\n%v\nadvice: %v\nnotes: %v\nunavailable: %v", a.CauseSummary.Sentence, a.Chain, a.Advice, a.Notes, unavailable)
 		assert.Regexp(t, test.says, got, name)
 		assert.NotContains(t, got, private, name)
-		assert.False(t, health.NeedsWorkloadCluster(a), name)
+		assert.False(t, a.NeedsWorkloadCluster, name)
 	}
 }

@@ -49,8 +49,8 @@ func (r Release) IgnoresPins() bool { return r.precedes(firstThatMayHonorPins) }
 func (r Release) LacksChainedUpgrades() bool { return r.precedes(firstWithChains) }
 
 // IgnoresKubeletsOfMachines reports whether a release is known to take a MachineDeployment for upgraded as soon as
-// its Machines have the new spec.version. It is a function, because methods of Release are part of the public API.
-func IgnoresKubeletsOfMachines(r Release) bool { return r.precedes(firstToCompareKubelets) }
+// its Machines have the new spec.version.
+func (r Release) IgnoresKubeletsOfMachines() bool { return r.precedes(firstToCompareKubelets) }
 
 func (r Release) precedes(first version.Version) bool {
 	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)

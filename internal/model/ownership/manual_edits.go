@@ -18,7 +18,16 @@ import (
 // The object looks the same on all three days, so under Helm 3 such a field counts as removed if the chart lacks it.
 // The size of a pool and the fields of holds.go are exempt.
 
-// manualRecord is a part of the entry of managedFields that a person's edits have left.
+// manualRecord is a part of the entry of managedFields that a person's edits have left:
+//
+//	manager: kubectl-patch
+//	fieldsV1:
+//	  f:spec:                    "f:" names a field
+//	    f:extraArgs:
+//	      k:{"name":"v"}:        "k:" names an item of a list by its key
+//	        .: {}                "." stands for the item itself, which this manager has added
+//	        f:value: {}
+//	    f:commands: {}           an empty record covers a scalar, or an atomic list or map
 type manualRecord struct {
 	manager string
 	fields  model.Value

@@ -15,7 +15,7 @@ func Removes(old, manifest *model.Object, keys ...string) bool {
 // IsFromCluster reports whether an object is as an API server returned it, and so has all its fields. A
 // status alone does not show that. The object may be nil.
 func IsFromCluster(o *model.Object) bool {
-	return o != nil && model.ProvenanceOf(o) == model.Stored
+	return o != nil && o.Provenance() == model.Stored
 }
 
 // HidesRemovals reports whether an apply may remove a field of an object from a cluster although Removes says no.

@@ -129,22 +129,22 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	s := Status{
 		ID: IDOf(o), Cluster: cluster, State: state,
 		Health: cmp.Or(a.Health, health.Unknown), Since: a.Since, Due: a.Due, Summary: a.Summary,
-		Pending: a.Pending, Rolling: a.Rolling, Hold: a.Hold, WantsWorkload: health.NeedsWorkloadCluster(a),
+		Pending: a.Pending, Rolling: a.Rolling, Hold: a.Hold, WantsWorkload: a.NeedsWorkloadCluster,
 		Desired: a.Counts.Desired, UpToDate: a.Counts.UpToDate, Available: a.Counts.Available,
 		WaitingFor: a.WaitingFor, Advice: a.Advice, Notes: a.Notes, Also: lists.Map(a.Also, newCause),
 	}
-	s.Observations = health.ObservationsOf(a)
-	s.Obstacle = health.ObstacleOf(a)
-	s.HidesVersion = health.HidesVersion(a)
-	s.RevertNotes = health.RevertNotes(a)
+	s.Observations = a.Observations
+	s.Obstacle = a.Obstacle
+	s.HidesVersion = a.HidesVersion
+	s.RevertNotes = a.RevertNotes
 	if cause, ok := a.Cause(); ok {
 		s.Cause = new(newCause(cause))
 		s.Chain = lists.Map(a.Chain[1:], newCause)
-		gist := health.CauseSummaryOf(a)
+		gist := a.CauseSummary
 		s.Cause.Summary = gist.Sentence
 		s.Cause.Brief = gist.Brief
 	}
-	if warning, found := health.ProviderWarning(a); found {
+	if warning, found := a.ProviderWarning(); found {
 		s.ProviderWarning = warning.String()
 	}
 	if a.Underway != nil {

@@ -36,18 +36,8 @@ func NewLive(r *health.Report, secretState string) *Live {
 	live := &Live{SecretState: secretState, EditPending: health.EditPending(r)}
 	if r.Assessment.Health != health.Healthy {
 		live.Machines = health.ListMachines(r)
-		live.Waiting = health.WaitOf(r.Assessment).Sentence
+		live.Waiting = r.Assessment.Wait.Sentence
 		live.TimeLeft = health.EstimateTimeLeft(r)
 	}
 	return live
 }
-
-// OpaqueView carries a View through the public package report. It has no exported field or method, so
-// that Status does not become part of the Go API, which can never change.
-type OpaqueView struct{ view View }
-
-// WrapView hides a view's fields.
-func WrapView(v View) OpaqueView { return OpaqueView{v} }
-
-// UnwrapView is the reverse of WrapView.
-func UnwrapView(v OpaqueView) View { return v.view }

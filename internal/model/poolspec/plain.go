@@ -37,3 +37,13 @@ func plainList(items []model.Value) (_ any, err error) {
 	}
 	return list, nil
 }
+
+// DecodeObject is Decode for a whole object. It returns nil for one that is nil or unreadable.
+func DecodeObject(o *model.Object) map[string]any {
+	if o == nil {
+		return nil
+	}
+	data, _ := Decode(o.Value)
+	fields, _ := data.(map[string]any)
+	return fields
+}

@@ -21,9 +21,8 @@ type ScaleDown struct {
 	HowToKeep string
 	// Former is set if releases up to v0.12.0 reported something else, which their approvals therefore record.
 	Former *FormerScaleDown
-
-	// onlyLarge has functions instead of an exported name, because this type is reachable from the public API.
-	onlyLarge bool
+	// OnlyLarge is true if the scale-down has no other risk than that of IsLargeScaleDown.
+	OnlyLarge bool `json:"-"`
 }
 
 // FormerScaleDown is what releases up to v0.12.0 reported in place of a ScaleDown.
@@ -43,9 +42,3 @@ func IsLargeScaleDown(from, to int) bool {
 	lost := from - to
 	return lost > to && lost > mostInSmallPool
 }
-
-// MarkOnlyLarge records that a scale-down has no other risk than that of IsLargeScaleDown.
-func MarkOnlyLarge(s *ScaleDown) { s.onlyLarge = true }
-
-// IsOnlyLarge reports whether MarkOnlyLarge was called for s, which may be nil.
-func IsOnlyLarge(s *ScaleDown) bool { return s != nil && s.onlyLarge }

@@ -19,6 +19,20 @@ type Pool struct {
 	SkippedChecks string
 }
 
+// SkippedChecks reads the annotation skip-preflight-checks of a pool, or else of its bootstrap template, which
+// may have several definitions. A template may be nil.
+func SkippedChecks(pool *model.Object, bootstrapTemplates ...*model.Object) string {
+	for _, o := range append([]*model.Object{pool}, bootstrapTemplates...) {
+		if o == nil {
+			continue
+		}
+		if text, _ := o.Annotation(wellknown.SkipPreflightChecksAnnotation); text != "" {
+			return text
+		}
+	}
+	return ""
+}
+
 // FailingCheck names the check that blocks every new Machine of the pool, or returns "".
 func (p Pool) FailingCheck() string {
 	bothKnown := !p.Version.IsZero() && !p.ControlPlaneVersion.IsZero()

@@ -30,7 +30,7 @@ func TestKeysOfALargeMap(t *testing.T) {
 		}
 		return tree.Text(at)
 	}
-	whole := FromNode(node.Content[0], nil)
+	whole := FromNode(node.Content[0])
 	assert.Equal(t, "v1500", find(whole, "large", "k1500"))
 	assert.Equal(t, "v7", find(whole, "large", "k7"))
 	assert.Equal(t, "absent", find(whole, "large", "v7"))

@@ -3,13 +3,13 @@ package tree
 import "go.yaml.in/yaml/v3"
 
 // A tree has the values that kustomize reads. This file keeps those that kubectl reads in their place; see
-// model.Dispute. These are functions, because methods of Tree and Preparer are part of the public API.
+// model.Dispute.
 
 // HasKubectlValues reports whether KubectlValue returns a tree for any node.
-func HasKubectlValues(t *Tree) bool { return t.extra != nil && len(t.extra.kubectlValues) > 0 }
+func (t *Tree) HasKubectlValues() bool { return t.extra != nil && len(t.extra.kubectlValues) > 0 }
 
 // KubectlValue returns what kubectl reads in place of node i, or nil if it reads that node too.
-func KubectlValue(t *Tree, i int) *Tree {
+func (t *Tree) KubectlValue(i int) *Tree {
 	if t.extra == nil {
 		return nil
 	}
@@ -17,7 +17,7 @@ func KubectlValue(t *Tree, i int) *Tree {
 }
 
 // SetKubectlText tells a preparer that kubectl reads another text for a scalar of its next document.
-func SetKubectlText(p *Preparer, scalar *yaml.Node, text string) {
+func (p *Preparer) SetKubectlText(scalar *yaml.Node, text string) {
 	other := *scalar
 	other.Value = text
 	p.locateAndRestore(&other)

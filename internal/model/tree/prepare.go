@@ -34,9 +34,8 @@ type Bounds struct {
 	AliasFactor, AliasFloor int
 }
 
-// DefaultBounds apply unless a caller sets others. It is a pointer because programs may assign to the
-// released variable in checks/tree, which then replaces it.
-var DefaultBounds = &Bounds{Depth: 200, AliasFactor: 10, AliasFloor: 10_000}
+// DefaultBounds apply unless a caller sets others.
+var DefaultBounds = Bounds{Depth: 200, AliasFactor: 10, AliasFloor: 10_000}
 
 // ErrLimit is wrapped by every error about an exceeded limit.
 var ErrLimit = errors.New("limit exceeded")

@@ -4,9 +4,9 @@ import "go.yaml.in/yaml/v3"
 
 // FromNode converts the result of the YAML parser to a Tree, which stores its nodes in one slice, each
 // followed by its descendants. An unresolved alias becomes the text "*name", and a key that is not a
-// scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys of a map.
-func FromNode(root *yaml.Node, duplicateKeys func(*yaml.Node) []Repeat) *Tree {
-	c := converter{duplicateKeys: duplicateKeys}
+// scalar becomes empty.
+func FromNode(root *yaml.Node) *Tree {
+	var c converter
 	return c.convert(root)
 }
 

@@ -2,14 +2,17 @@ package version
 
 import (
 	"cmp"
-	"strings"
+	"slices"
+
+	"github.com/blang/semver/v4"
+	capiversion "sigs.k8s.io/cluster-api/util/version"
 )
 
 // Order is the outcome of a comparison. Unordered means different, but neither
 // lower nor higher: build identifiers that are text have no order.
 type Order int
 
-// The orders.
+// The orders have the values that Cluster API's Compare returns.
 const (
 	Less Order = iota - 1
 	Equal
@@ -37,18 +40,17 @@ func Compare(a, b Version, mode Mode) Order {
 		return Order(cmp.Compare(presenceRank(a), presenceRank(b)))
 	}
 	x, y := a.parts(), b.parts()
-	for i := range x.core {
-		if c := cmp.Compare(x.core[i], y.core[i]); c != 0 {
-			return Order(c)
-		}
+	if c := slices.Compare(x.core[:], y.core[:]); c != 0 || mode == CoreOnly || a == b {
+		return Order(c)
 	}
-	if mode == CoreOnly {
-		return Equal
+
+	// A semver.Version has slices, and so cannot be interned. These texts have been parsed before.
+	first, _ := semver.ParseTolerant(x.raw)
+	second, _ := semver.ParseTolerant(y.raw)
+	if mode == IgnoreBuild {
+		return Order(capiversion.Compare(first, second))
 	}
-	if c := comparePreRelease(x.pre, y.pre); c != Equal || mode == IgnoreBuild {
-		return c
-	}
-	return compareIdentifiers(x.build, y.build, func(_, _ string) Order { return Unordered })
+	return Order(capiversion.Compare(first, second, capiversion.WithBuildTags()))
 }
 
 func presenceRank(v Version) int {
@@ -57,52 +59,6 @@ func presenceRank(v Version) int {
 	}
 	return 1
 }
-
-// comparePreRelease orders a release above its pre-releases, and those by their identifiers.
-func comparePreRelease(a, b string) Order {
-	if a == "" || b == "" {
-		return Order(cmp.Compare(len(b), len(a)))
-	}
-	return compareIdentifiers(a, b, func(x, y string) Order { return Order(cmp.Compare(x, y)) })
-}
-
-// compareIdentifiers compares dotted lists from left to right. A list is lower than a longer one that
-// it begins. compareText orders two different non-numeric identifiers.
-func compareIdentifiers(a, b string, compareText func(x, y string) Order) Order {
-	as, bs := identifiers(a), identifiers(b)
-	for i := range min(len(as), len(bs)) {
-		if c := compareIdentifier(as[i], bs[i], compareText); c != Equal {
-			return c
-		}
-	}
-	return Order(cmp.Compare(len(as), len(bs)))
-}
-
-func identifiers(s string) []string {
-	if s == "" {
-		return nil
-	}
-	return strings.Split(s, ".")
-}
-
-// compareIdentifier orders numbers by value, and below text.
-func compareIdentifier(a, b string, compareText func(x, y string) Order) Order {
-	aIsNumber, bIsNumber := isNumeric(a), isNumeric(b)
-	switch {
-	case aIsNumber && bIsNumber:
-		a, b = trimZeros(a), trimZeros(b)
-		return Order(cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)))
-	case aIsNumber:
-		return Less
-	case bIsNumber:
-		return Greater
-	case a == b:
-		return Equal
-	}
-	return compareText(a, b)
-}
-
-func isNumeric(s string) bool { return strings.Trim(s, "0123456789") == "" }
 
 // Older reports whether a is lower than b; unordered versions are not.
 func Older(a, b Version, mode Mode) bool { return Compare(a, b, mode) == Less }

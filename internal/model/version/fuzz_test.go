@@ -29,9 +29,6 @@ func FuzzAgainstBlang(f *testing.F) {
 		if err != nil {
 			t.Fatalf("%q: only we accept it: %v", b, err)
 		}
-		if va.Printed() != ba.String() {
-			t.Fatalf("%q prints as %s, want %s", a, va.Printed(), ba)
-		}
 		if got, want := version.Compare(va, vb, version.IgnoreBuild), version.Order(ba.Compare(bb)); got != want {
 			t.Fatalf("%q against %q: %d, want %d", a, b, got, want)
 		}

@@ -1,8 +1,7 @@
-// Package version parses and compares Kubernetes versions as Cluster API does.
+// Package version parses and compares Kubernetes versions with the libraries that Cluster API calls.
 //
-// It uses hashicorp/go-version only to split a version into its parts. That library accepts far more
-// than semantic versions, ignores build metadata, and puts 1.31.0-rc above 1.31.0-rc.x. So the grammar
-// and the order are implemented here, and no other package may use that library on a Kubernetes version.
+// Do not use hashicorp/go-version on a Kubernetes version. It accepts far more than semantic versions,
+// ignores build metadata, and puts 1.31.0-rc above 1.31.0-rc.x.
 package version
 
 import (
@@ -47,22 +46,6 @@ func (v Version) Patch() int { return int(v.parts().core[2]) }
 
 // Pre is the pre-release part without its hyphen.
 func (v Version) Pre() string { return v.parts().pre }
-
-// Printed is the normal form without "v": core, pre-release and build.
-func (v Version) Printed() string {
-	if v.parts().build == "" {
-		return v.Release()
-	}
-	return v.Release() + "+" + v.parts().build
-}
-
-// Release is the core and the pre-release, without "v" and build.
-func (v Version) Release() string {
-	if v.Pre() == "" {
-		return v.Core()
-	}
-	return v.Core() + "-" + v.Pre()
-}
 
 // Core is "major.minor.patch".
 func (v Version) Core() string {

@@ -88,7 +88,7 @@ func read(t *testing.T, s string) version.Version {
 	return v
 }
 
-// The library that splits versions puts these the other way round.
+// hashicorp/go-version puts these the other way round.
 func TestShorterPreReleaseIsLower(t *testing.T) {
 	assert.Equal(t, lt, version.Compare(read(t, "v1.31.0-rc"), read(t, "v1.31.0-rc.x"), version.IgnoreBuild))
 	assert.Equal(t, gt, version.Compare(read(t, "v1.31.0-A.A"), read(t, "v1.31.0-A+0"), version.IgnoreBuild))
@@ -102,7 +102,6 @@ func TestThreeEqualities(t *testing.T) {
 	assert.True(t, version.SameRelease(a, read(t, "v1.31.0+1")))
 	assert.False(t, version.SameRelease(read(t, "v1.31.0-rc.1"), read(t, "v1.31.0")))
 	assert.Equal(t, "v01.31", read(t, "v01.31").String(), "the text is kept")
-	assert.Equal(t, "1.31.0-rc.1+x", read(t, "v1.31.0-rc.1+x").Printed())
 }
 
 func TestStrictErrorsSayWhatIsWrong(t *testing.T) {

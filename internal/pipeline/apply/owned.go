@@ -151,7 +151,7 @@ func (g ownerGraph) ownersOf(o *Outcome) []model.Reference {
 	switch role := kinds.RoleOf(o.GroupKind); {
 	case role == kinds.Cluster:
 		return nil // Only a product such as Rancher owns one, and what that does is not modelled.
-	case model.ProvenanceOf(old) == model.Stored:
+	case old.Provenance() == model.Stored:
 		return inventory.OwnerReferences(old)
 	case role == kinds.Pool, role == kinds.Machine:
 		return clusterNamedBy(old)

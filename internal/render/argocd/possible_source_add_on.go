@@ -16,7 +16,7 @@ type addOnKey string
 // boundsAsAddOn returns the bounds of a possible source's chart, if that is an add-on. digest covers its inputs.
 func (p possibleSource) boundsAsAddOn(digest string) (_ render.Bounds, isAddOn bool) {
 	build := p.build
-	if !render.MaySkipTracing(build.UnitInfo) {
+	if !build.UnitInfo.MaySkipTracing() {
 		return render.Bounds{}, false
 	}
 

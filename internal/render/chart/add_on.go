@@ -73,7 +73,7 @@ func mattersWithoutReference(o *model.Object) bool {
 
 // renderAsAddOn fills in out, and reports true, if a release has hidden inputs and is an add-on.
 func renderAsAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, out *render.Output) bool {
-	if !rel.HasUnknownValues || !render.MaySkipTracing(r.UnitInfo) || r.Definition().GroupKind() == manifest.ClusterDeployment {
+	if !rel.HasUnknownValues || !r.UnitInfo.MaySkipTracing() || r.Definition().GroupKind() == manifest.ClusterDeployment {
 		return false
 	}
 	if mentionsTextToTrace(r, rel, c, options) {
@@ -99,7 +99,7 @@ func renderAsAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.R
 }
 
 func mentionsTextToTrace(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) bool {
-	texts := render.TextsToTrace(r.Graph)
+	texts := r.Graph.TextsToTrace()
 	if len(texts) == 0 {
 		return false
 	}

@@ -101,7 +101,7 @@ func hasEmptyStatus(o unstructured.Unstructured) bool {
 	if o.Object["status"] == nil || node.Encode(map[string]any{"metadata": o.Object["metadata"], "status": o.Object["status"]}) != nil {
 		return false
 	}
-	return !model.IsExport(model.NewObject(&node, model.Origin{}))
+	return !model.NewObject(&node, model.Origin{}).IsExport()
 }
 
 // answer finds an object, or the objects of a kind. Only a list shows that a name is absent.

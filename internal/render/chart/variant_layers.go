@@ -80,7 +80,7 @@ func textOf(out *render.Output) string {
 // editedPaths lists the outermost values that differ, in order.
 func editedPaths(a, b Values, above []string) [][]string {
 	var out [][]string
-	for _, key := range sortedKeys(a, b) {
+	for _, key := range lists.SortedKeyUnion(a, b) {
 		keys := append(slices.Clip(above), key)
 		first, inA := a[key]
 		second, inB := b[key]
@@ -94,10 +94,6 @@ func editedPaths(a, b Values, above []string) [][]string {
 		}
 	}
 	return out
-}
-
-func sortedKeys(a, b Values) []string {
-	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
 func valueAt(values Values, keys []string) (v any, found bool) {

@@ -223,7 +223,7 @@ func replace(n *yaml.Node, text string, readAsYAML bool) {
 		n.Tag, n.Value, n.Style = "!!null", "", 0
 		return
 	}
-	parsed, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(doc.Content[0])
+	parsed, err := (&tree.Preparer{Bounds: tree.DefaultBounds}).Tree(doc.Content[0])
 	if err == nil {
 		read := parsed.Node(0)
 		setPosition(read, n.Line, n.Column)

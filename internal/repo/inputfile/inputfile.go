@@ -17,13 +17,13 @@ import (
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // headSize is how much of a text is searched for data below an error message.
 const headSize = 4096
 
 var (
-	utf8Mark         = []byte("\xef\xbb\xbf")
 	littleEndianMark = []byte("\xff\xfe")
 	bigEndianMark    = []byte("\xfe\xff")
 )
@@ -31,10 +31,7 @@ var (
 // Decode returns the content in UTF-8, without a byte order mark or leading warnings. Lines keep their
 // numbers. If the content is only a command's error message, it is returned with ErrErrorMessage.
 func Decode(content io.Reader) (io.Reader, error) {
-	in, err := asUTF8(bufio.NewReaderSize(content, headSize))
-	if err != nil {
-		return nil, err
-	}
+	in := bufio.NewReaderSize(asUTF8(content), headSize)
 	skipped, err := skipWarnings(in)
 	if err != nil {
 		return nil, err
@@ -66,7 +63,7 @@ func Text(name string, content []byte) ([]byte, error) {
 
 // Read reads and decodes a file of at most limit bytes. Its error names the file.
 func Read(name string, limit int64) ([]byte, error) {
-	content, err := readAtMost(name, limit)
+	content, err := readFile(name, limit)
 	if err != nil {
 		return nil, err
 	}
@@ -76,33 +73,39 @@ func Read(name string, limit int64) ([]byte, error) {
 // ReadFreeText is like Read, but only converts the encoding. Use it for a file that may begin with any
 // words, such as a template.
 func ReadFreeText(name string, limit int64) ([]byte, error) {
-	content, err := readAtMost(name, limit)
+	content, err := readFile(name, limit)
 	if err != nil {
 		return nil, err
 	}
-
-	text, err := asUTF8(bufio.NewReader(bytes.NewReader(content)))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return io.ReadAll(text)
+	return io.ReadAll(asUTF8(bytes.NewReader(content)))
 }
 
-func readAtMost(name string, limit int64) ([]byte, error) {
+func readFile(name string, limit int64) ([]byte, error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }() // The file was only read.
 
-	content, err := io.ReadAll(io.LimitReader(file, limit+1))
-	if err != nil {
-		return nil, err
+	content, err := ReadAtMost(file, limit)
+	if errors.Is(err, TooLongError(limit)) {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	if int64(len(content)) > limit {
-		return nil, fmt.Errorf("%s: %w", name, fmt.Errorf("more than %d bytes", limit))
+	return content, err
+}
+
+// TooLongError is the number of bytes that an input has exceeded.
+type TooLongError int64
+
+func (limit TooLongError) Error() string { return fmt.Sprintf("more than %d bytes", int64(limit)) }
+
+// ReadAtMost reads all of in, and fails if that is more than limit bytes. It does not decode them.
+func ReadAtMost(in io.Reader, limit int64) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(in, limit+1))
+	if err == nil && int64(len(data)) > limit {
+		err = TooLongError(limit)
 	}
-	return content, nil
+	return data, err
 }
 
 // IsUTF16 reports whether a file starts with a UTF-16 byte order mark.
@@ -115,17 +118,9 @@ func FromUTF16(content io.Reader) io.Reader {
 	return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(content)
 }
 
-func asUTF8(in *bufio.Reader) (*bufio.Reader, error) {
-	head, err := peek(in, len(utf8Mark))
-	switch {
-	case err != nil:
-		return nil, err
-	case IsUTF16(head):
-		return bufio.NewReaderSize(FromUTF16(in), headSize), nil
-	case bytes.Equal(head, utf8Mark):
-		_, err = in.Discard(len(utf8Mark))
-	}
-	return in, err
+// asUTF8 drops a byte order mark, and converts from the encoding that it names.
+func asUTF8(content io.Reader) io.Reader {
+	return transform.NewReader(content, unicode.BOMOverride(transform.Nop))
 }
 
 // skipWarnings consumes the warnings at the start of the text, and returns how many lines they took.

@@ -4,6 +4,7 @@ package lists
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -101,4 +102,27 @@ func JoinAtMost(names []string, limit int) string {
 // ContainsFold reports whether the list contains the text, ignoring case.
 func ContainsFold(list []string, text string) bool {
 	return slices.ContainsFunc(list, func(s string) bool { return strings.EqualFold(s, text) })
+}
+
+// JoinWithAnd returns a text such as "a, b and c".
+func JoinWithAnd(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
+// Pointers returns a pointer to each element.
+func Pointers[E any](list []E) []*E {
+	out := make([]*E, len(list))
+	for i := range list {
+		out[i] = &list[i]
+	}
+	return out
+}
+
+// SortedKeyUnion returns the keys that either map has.
+func SortedKeyUnion[V any](a, b map[string]V) []string {
+	return SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"sync"
 	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // Processors is the limit that means GOMAXPROCS. Use it for CPU-bound work.
@@ -34,15 +36,10 @@ func Each[T any](limit int, items []T, do func(i int, item T)) {
 // UntilError is Each for work that can fail. The first error cancels the context of the
 // other calls, and is returned.
 func UntilError[T any](ctx context.Context, limit int, items []T, do func(ctx context.Context, i int, item T) error) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var failed sync.Once
-	var first error
-	Each(limit, items, func(i int, item T) {
-		if err := do(ctx, i, item); err != nil {
-			failed.Do(func() { first = err })
-			cancel()
-		}
-	})
-	return first
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(cmp.Or(limit, runtime.GOMAXPROCS(0)))
+	for i, item := range items {
+		group.Go(func() error { return do(ctx, i, item) })
+	}
+	return group.Wait()
 }

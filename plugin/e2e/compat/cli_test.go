@@ -20,8 +20,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-var releases = []string{"12d69e9", "7a12dc3", "da6a74e", "4db4e69", "4e98923c", "aba6c137", "a849c227", "46caf007", "ee3c21fc", "72be0792", "fed95188", "716f5847", "fbd96e672", "31da7ae4e", "261277af3", "d5236963e", "bd2d57bf3", "7df7c81aa", "7c92a468f", "e73701401", "5372ac1c5"}
-
 // expect runs a command line, requires an exit code and returns standard output.
 func expect(t *testing.T, code int, line string) string {
 	t.Helper()
@@ -74,31 +72,24 @@ func enterCase(t *testing.T, dir string) {
 func TestCommandsAndFlags(t *testing.T) {
 	rootCommand := plugin.NewRootCommand("rollout-pin", genericiooptions.IOStreams{Out: io.Discard, ErrOut: io.Discard})
 	isFlag := func(word string) bool { return strings.HasPrefix(word, "-") }
-	for _, release := range releases {
-		for _, line := range lines(t, filepath.Join("testdata", release, "commands.txt")) {
-			path := slices.DeleteFunc(strings.Fields(line), isFlag)
-			cmd, unknown, err := rootCommand.Find(path)
-			require.NoError(t, err)
-			require.Empty(t, unknown, "command %s was removed", path)
-			cmd.Flags().AddFlagSet(cmd.InheritedFlags())
-			for _, name := range strings.Fields(line)[len(path):] {
-				flag := cmd.Flags().Lookup(strings.TrimPrefix(name, "--"))
-				if !strings.HasPrefix(name, "--") {
-					flag = cmd.Flags().ShorthandLookup(name[1:])
-				}
-				assert.NotNil(t, flag, "flag %s of %s was removed", name, path)
+	for _, line := range lines(t, "testdata/interface/commands.txt") {
+		path := slices.DeleteFunc(strings.Fields(line), isFlag)
+		cmd, unknown, err := rootCommand.Find(path)
+		require.NoError(t, err)
+		require.Empty(t, unknown, "command %s was removed", path)
+		cmd.Flags().AddFlagSet(cmd.InheritedFlags())
+		for _, name := range strings.Fields(line)[len(path):] {
+			flag := cmd.Flags().Lookup(strings.TrimPrefix(name, "--"))
+			if !strings.HasPrefix(name, "--") {
+				flag = cmd.Flags().ShorthandLookup(name[1:])
 			}
+			assert.NotNil(t, flag, "flag %s of %s was removed", name, path)
 		}
 	}
 }
 
 func TestRuleIDs(t *testing.T) {
-	var ids []string
-	for _, release := range releases {
-		ids = append(ids, lines(t, filepath.Join("testdata", release, "rules.txt"))...)
-	}
-	slices.Sort(ids)
-	for _, id := range slices.Compact(ids) {
+	for _, id := range lines(t, "testdata/interface/rules.txt") {
 		expect(t, 0, "rules explain "+id)
 	}
 }
@@ -106,18 +97,12 @@ func TestRuleIDs(t *testing.T) {
 // Together the runs in json-runs.txt print every field of json-fields.txt. If a corrected
 // answer no longer has a field, add a run that does.
 func TestJSONFields(t *testing.T) {
-	fieldsOfRun := map[string]map[string]bool{} // Most runs are recorded for several releases.
-	for _, release := range releases[1:] {
-		printed := map[string]bool{}
-		for _, line := range lines(t, filepath.Join("testdata", release, "json-runs.txt")) {
-			if fieldsOfRun[line] == nil {
-				fieldsOfRun[line] = printedFields(t, line)
-			}
-			maps.Copy(printed, fieldsOfRun[line])
-		}
-		recorded := lines(t, filepath.Join("testdata", release, "json-fields.txt"))
-		assert.Empty(t, slices.DeleteFunc(recorded, func(field string) bool { return printed[field] }), release)
+	printed := map[string]bool{}
+	for _, line := range lines(t, "testdata/interface/json-runs.txt") {
+		maps.Copy(printed, printedFields(t, line))
 	}
+	recorded := lines(t, "testdata/interface/json-fields.txt")
+	assert.Empty(t, slices.DeleteFunc(recorded, func(field string) bool { return printed[field] }))
 }
 
 // printedFields runs a line of json-runs.txt.

@@ -1,4 +1,3 @@
-// Package compat tests that what was released keeps working: the Go entry points, commands,
-// flags, rule ids, JSON fields and stored files. testdata has one folder per release,
-// recorded from that release's binary.
+// Package compat tests the two promises. testdata/interface lists the commands, flags, rule ids and
+// JSON fields that must keep working. The folder of each release has the files that its binary wrote.
 package compat

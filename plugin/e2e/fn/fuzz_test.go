@@ -50,7 +50,7 @@ func FuzzFunction(f *testing.F) {
 
 func items(t *testing.T, text []byte) []model.Value {
 	t.Helper()
-	docs, err := source.ParseDocuments("x", text, source.Limits{})
+	docs, err := source.ParseDocuments("x", text)
 	require.NoError(t, err, "%s", text)
 	require.Len(t, docs, 1)
 	return docs[0].Get("items").Items()

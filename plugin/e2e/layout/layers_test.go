@@ -22,9 +22,6 @@ var layers = [][]string{
 	{"internal/model", "internal/util", "internal/demo", "gitops"},
 }
 
-// forwarders only keep released names. Our own code imports the packages behind them.
-var forwarders = []string{"checks", "checks/tree", "checks/lists", "checks/version", "checks/topology/nodepools"}
-
 func within(name string, folders ...string) bool {
 	for _, folder := range folders {
 		if name == folder || strings.HasPrefix(name, folder+"/") {
@@ -63,7 +60,6 @@ func TestLayers(t *testing.T) {
 				continue
 			}
 			assert.GreaterOrEqual(t, layerOf(imported), own, "%s imports %s, which is above it", name, imported)
-			assert.NotContains(t, forwarders, imported, "%s imports a package that only forwards", name)
 		}
 	}
 }

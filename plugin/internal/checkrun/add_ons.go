@@ -79,7 +79,7 @@ func (r reader) textsThatChecksRead() (texts []string) {
 // shows none. If an object loses its render version, any add-on may have its new form.
 func (r reader) addOnsThatChecksRead(change *pipeline.Change) []*render.Unit {
 	addOns := lists.FilterMap(slices.Concat(change.Units.Head, change.Units.Base), func(u *target.Unit) (*render.Unit, bool) {
-		return u.Unit, slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn)
+		return u.Unit, slices.ContainsFunc(u.Gaps, render.Gap.IsUntracedAddOn)
 	})
 	if len(addOns) == 0 || r.runsGroup(RenderGroup) && addsOrRemovesRenderVersion(change) {
 		return addOns
@@ -106,5 +106,5 @@ func addsOrRemovesRenderVersion(change *pipeline.Change) bool {
 func (r reader) checksRead(o *model.Object) bool {
 	return r.runsGroup(RenderGroup) && rendercheck.HasVersion(o.Value) ||
 		r.runsGroup(LintGroup) && modulelint.ContainsModule(o) ||
-		r.runsGroup(ExplainGroup) && model.IsExport(o)
+		r.runsGroup(ExplainGroup) && o.IsExport()
 }

@@ -100,7 +100,7 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 		if err != nil {
 			return err
 		}
-		ledger.AddBase(lists.Map(before.Every(approval.Kind), model.AsManifest))
+		ledger.AddBase(lists.Map(before.Every(approval.Kind), (*model.Object).AsManifest))
 	}
 	return ledger.Add(current.Every(approval.Kind))
 }

@@ -21,10 +21,10 @@ type Explainer func(ctx context.Context, now time.Time, manifests []*model.Objec
 // cluster or from saved objects in the base or the input.
 func (r reader) checkExplain(ctx context.Context, all *contents) (groupResult, error) {
 	// A file that was saved with `kubectl get` keeps its status here, even if it is committed.
-	manifests := lists.Map(all.manifests(), func(o *model.Object) *model.Object { return model.WithoutEmptyStatus(model.AsRead(o)) })
+	manifests := lists.Map(all.manifests(), func(o *model.Object) *model.Object { return o.AsRead().WithoutEmptyStatus() })
 	var dump *model.Snapshot
 	if !all.baseIsLive {
-		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, model.IsExport)...)
+		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, (*model.Object).IsExport)...)
 		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
 			missed := coverage.Missed(model.NotEvaluated{
 				ID: "explain-check", Because: "the health of the pools is unknown, because neither the input nor the base comes from a cluster", How: "use --base live, or pass a dump of the cluster to --base",

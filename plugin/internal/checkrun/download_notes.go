@@ -26,7 +26,7 @@ func (req *Request) noteDownloads(doc *report.Check, client *fetch.Client, chang
 
 	addOns := addOnCharts(change)
 	isRoutine := func(r fetch.Resolution) bool { return r.Outage == "" && addOns[path.Base(r.Source)] }
-	check.AddNotesAt(doc, check.InWideNotes, lists.Map(lists.Filter(client.Resolved(), isRoutine), resolutionNote))
+	doc.AddNotesAt(check.InWideNotes, lists.Map(lists.Filter(client.Resolved(), isRoutine), resolutionNote))
 
 	// A report shortens a long series of notes, which must not hide an outage among ordinary resolutions.
 	for _, series := range lists.GroupBy(slices.DeleteFunc(client.Resolved(), isRoutine), func(r fetch.Resolution) bool { return r.Outage != "" }) {

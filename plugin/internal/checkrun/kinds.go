@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -26,7 +26,7 @@ func ReadsKind(gk model.GroupKind) bool {
 	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.IsInstallerKind(gk):
 		return true
 	}
-	return topology.Needs(gk) || poolmanifest.Reads(gk) || predict.Reads(gk) || rollout.Reads(gk)
+	return topology.Needs(gk) || poolmanifest.Reads(gk) || nodepool.Relevant(gk) || rollout.Reads(gk)
 }
 
 // IsMachinePoolKind reports whether the MachinePool rules can check a kind by itself.

@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // A pipe is empty the second time, but a run may read its input again, for example to use the cache during
@@ -64,7 +64,7 @@ func (r reader) withStdinCopy() (reader, error) {
 	in := r.Input.Files.Stdin
 	switch {
 	case r.runsExtraChecks() || len(r.Selectors) > 0:
-		data, err := workdir.ReadAtMost(in, maxPipedBytes)
+		data, err := inputfile.ReadAtMost(in, maxPipedBytes)
 		if err != nil {
 			return r, fmt.Errorf("read standard input: %w", err)
 		}

@@ -67,7 +67,7 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 
 	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolvedSources, Cluster: chartCluster}
 	if fetching.Public != nil {
-		render.OnSecretField(options.Remote, log.noteSecretField)
+		options.Remote.OnSecretField = log.noteSecretField
 	}
 	return renderer{options: options, downloads: client}, nil
 }

@@ -36,7 +36,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.Units = reportedUnits(c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
 	req.noteDownloads(doc, c.downloads, c.change, evaluation.Gaps)
-	check.AddNotesAt(doc, check.BelowPools, req.unfinishedRolloutNotes(c.change, evaluation))
+	doc.AddNotesAt(check.BelowPools, req.unfinishedRolloutNotes(c.change, evaluation))
 	return doc
 }
 

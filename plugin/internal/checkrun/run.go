@@ -142,7 +142,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	// A requested check that examined nothing counts as not evaluated.
 	rollouts := req.rolloutCoverage(doc, input, evaluation, selectorNotes)
 	rollouts.Gaps = append(rollouts.Gaps, req.unreadInput(compared, evaluation)...)
-	req.coverageRecord(rollouts, dryRunCoverage(evaluation), drains, extra.coverage).AddTo(doc, &doc.Result)
+	doc.AddCoverage(req.coverageRecord(rollouts, dryRunCoverage(evaluation), drains, extra.coverage))
 
 	// Suppressions need all findings, and the approve commands need the suppressions.
 	if err := req.applySuppressions(doc, compared.change, extra); err != nil {

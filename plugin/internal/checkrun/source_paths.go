@@ -19,7 +19,7 @@ func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluat
 	looksBeyondSelection := req.Policy.isApproveCommand && len(req.Selectors) > 0 // It judges a named release whole.
 
 	// Without findings, some output formats are empty, and would not say why no pool was examined.
-	for _, reason := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
+	for _, reason := range doc.Coverage.Gaps(coverage.Rollouts, coverage.Subject) {
 		if len(doc.Result.Findings) == 0 && !looksBeyondSelection {
 			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(reason.Because)+".")
 		}

@@ -128,7 +128,7 @@ func (r *causeReader) takeNewRequests(explained explanation) []model.Reference {
 }
 
 // requestsFor returns the requests that read the needed objects, given the answers so far. It asks for a list
-// instead of many objects of a kind, unless the role permits only get, as those of earlier releases do.
+// instead of many objects of a kind, unless the role permits only get.
 func (r *causeReader) requestsFor(needed []model.Reference) []causeRequest {
 	listOf := func(ref model.Reference) model.Reference {
 		return model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}

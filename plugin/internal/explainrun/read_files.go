@@ -44,7 +44,7 @@ func readDump(ctx context.Context, opts source.Options) (*model.Snapshot, covera
 	if err != nil {
 		return nil, nil, err
 	}
-	s = model.MapObjects(s, model.WithoutEmptyStatus)
+	s = model.MapObjects(s, (*model.Object).WithoutEmptyStatus)
 
 	withoutObjects := inputs.Lost() // blank files, saved error messages and other text
 	if s.Objects()+len(s.Problems()) > 0 || opts.Kustomize != "" {

@@ -83,7 +83,7 @@ func (m poolInCluster) canBeRefined() bool {
 
 	cause, _ := report.Assessment.Cause()
 	isOnlyManifest := cause.Reason == health.Manifest // Without a status, there is nothing to refine.
-	mayHaveMixedNodes := len(health.RevertNotes(report.Assessment)) > 0
+	mayHaveMixedNodes := len(report.Assessment.RevertNotes) > 0
 	return mayHaveMixedNodes || report.Assessment.Health != health.Healthy && !isOnlyManifest
 }
 
@@ -91,7 +91,7 @@ func (m poolInCluster) canBeRefined() bool {
 // for each thing that could not be read.
 func refineFromCluster(ctx context.Context, reader *workload.Reader, management *source.Cluster, members []poolInCluster) ([]model.NotEvaluated, error) {
 	id := members[0].cluster
-	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.NeedsWorkloadCluster(m.pool.Health().Assessment) })
+	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return m.pool.Health().Assessment.NeedsWorkloadCluster })
 	if !wanted && !reader.Selects(id) {
 		return nil, nil // No cause needs it, and --workload does not cover it.
 	}

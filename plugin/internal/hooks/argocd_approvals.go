@@ -14,7 +14,7 @@ const (
 	SharedHookRelease = "rollout-pin"
 	// SharedApprovalsDir is the folder in the chart that has a subfolder for each Application.
 	SharedApprovalsDir = "approvals"
-	// SharedApprovalsTemplate is the template that delivers them. The charts of earlier releases lack it.
+	// SharedApprovalsTemplate is the template that delivers them. An installed chart may lack it.
 	SharedApprovalsTemplate = "templates/approvals.yaml"
 	// ApprovalsDirAnnotation is on the Job of a chart with that template. Its value is the folder that
 	// the chart delivers, relative to the chart.

@@ -5,10 +5,11 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 )
 
 const (
@@ -102,12 +103,12 @@ func readBody(response *http.Response) ([]byte, error) {
 	case response.ContentLength > maxResponseBytes:
 		return nil, tooLarge
 	}
-	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseBytes+1))
+	body, err := inputfile.ReadAtMost(response.Body, maxResponseBytes)
 	switch {
+	case errors.Is(err, inputfile.TooLongError(maxResponseBytes)):
+		return nil, tooLarge
 	case err != nil:
 		return nil, transientError{fmt.Errorf("the answer is incomplete: %w", err)}
-	case len(body) > maxResponseBytes:
-		return nil, tooLarge
 	case len(body) == 0:
 		return nil, errors.New("the answer is empty")
 	}

@@ -18,7 +18,7 @@ import (
 // upgrading one can replace machines. installers are the manifests under check that install such a
 // controller. For each, it reads the live object, and the Deployment that it leads to.
 //
-// A forbidden read is only a warning, because the RBAC roles of our earlier releases lack these kinds.
+// A forbidden read is only a warning, so that a role without this permission still works.
 func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, installers []*model.Object) (*source.Reading, error) {
 	var refs []model.Reference
 	var configMaps []source.Listing

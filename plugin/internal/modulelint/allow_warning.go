@@ -24,13 +24,12 @@ func (l Linter) allowWarnings(m *Module) {
 }
 
 func (l Linter) allows(f model.Finding) bool {
-	allowable := f.Severity == model.Warning || f.Severity == model.Error && wasWarningBefore(f)
+	allowable := f.Severity == model.Warning || f.Severity == model.Error && isAllowableError(f)
 	return allowable && slices.Contains(l.AllowWarnings, f.Rule)
 }
 
-// wasWarningBefore reports whether an error was allowable up to v0.9.0. --allow-warning must keep
-// covering it.
-func wasWarningBefore(f model.Finding) bool {
+// isAllowableError reports whether --allow-warning covers an error. The help of that flag lists these.
+func isAllowableError(f model.Finding) bool {
 	switch f.Rule {
 	case "pool/bootstrap-mismatch", "output/provider-id-mismatch", "output/provider-id-format", "output/members-mismatch":
 		return true

@@ -43,7 +43,7 @@ func (r Reader) documents(ctx context.Context, name string) ([]source.Document, 
 		if err != nil {
 			return nil, err
 		}
-		docs, err := source.ParseDocuments(file, text, source.Limits{})
+		docs, err := source.ParseDocuments(file, text)
 		if err != nil {
 			return nil, err
 		}

@@ -23,7 +23,7 @@ func HoldsPin(tree *revision.Tree, name string) bool {
 	if err != nil || !bytes.Contains(text, []byte(render.PinKind)) {
 		return false
 	}
-	docs, err := source.ParseDocuments(name, text, source.Limits{})
+	docs, err := source.ParseDocuments(name, text)
 	if err != nil {
 		return pinKind.Match(text)
 	}
@@ -37,6 +37,6 @@ func (f PinFile) isForKRMFunction(ctx context.Context) bool {
 	if _, err := render.ParseItemsPin(f.Name, text); err == nil {
 		return true
 	}
-	docs, _ := source.ParseDocuments(f.Name, text, source.Limits{})
+	docs, _ := source.ParseDocuments(f.Name, text)
 	return slices.ContainsFunc(docs, func(d source.Document) bool { return !render.IsPin(d.Value) })
 }

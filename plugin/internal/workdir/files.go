@@ -75,15 +75,6 @@ func Buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
-// ReadAtMost reads all of in, and fails if that is more than maxBytes.
-func ReadAtMost(in io.Reader, maxBytes int64) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(in, maxBytes+1))
-	if err == nil && int64(len(data)) > maxBytes {
-		err = fmt.Errorf("more than %d bytes", maxBytes)
-	}
-	return data, err
-}
-
 // IsRegularFile reports whether name is a regular file. It follows symbolic links.
 func IsRegularFile(name string) bool {
 	info, err := os.Stat(name)

@@ -1,7 +1,5 @@
 // Package dumptest generates dumps of clusters in the layout of `oc adm
 // inspect`, for benchmarks and for tests that need size.
-//
-// The exported API of this package is frozen. Other programs should use package plugin.
 package dumptest
 
 import (

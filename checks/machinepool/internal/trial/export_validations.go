@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
 // requiredExports finds comparisons such as var.captf_cluster_outputs.schema == "v1" in the validations.
@@ -40,8 +39,8 @@ func comparedExport(node hclsyntax.Node) (name string, v cty.Value) {
 	}
 
 	v, _ = comparison.RHS.Value(nil) // what is no constant stays unknown
-	if _, isText := AsString(v); !isText || shape.StepName(references[0], 1) != contract.ClusterOutputs {
+	if _, isText := AsString(v); !isText || module.StepName(references[0], 1) != contract.ClusterOutputs {
 		return "", cty.NilVal
 	}
-	return shape.StepName(references[0], 2), v
+	return module.StepName(references[0], 2), v
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
 // scope evaluates the declarations of one module instance in a run: one evaluation with sample inputs
@@ -109,7 +108,7 @@ func (s *scope) localOf(t hcl.Traversal) *module.Local {
 	if t.RootName() != "local" {
 		return nil
 	}
-	return s.module.Local(shape.StepName(t, 1))
+	return s.module.Local(module.StepName(t, 1))
 }
 
 func (s *scope) local(l *module.Local) *result {
@@ -209,7 +208,7 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 		}
 	}
 
-	name := shape.StepName(t, 1)
+	name := module.StepName(t, 1)
 	switch root {
 	case "var":
 		if v := s.module.Variable(name); v != nil {
@@ -221,14 +220,14 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 		}
 	case "module":
 		if c := s.module.Call(name); c != nil {
-			return s.outputs(c, shape.StepName(t, 2)), t[2:]
+			return s.outputs(c, module.StepName(t, 2)), t[2:]
 		}
 	case "path":
 		if name == "module" {
 			return cty.StringVal(s.module.Dir), t[2:]
 		}
 	case "data":
-		if r := s.module.DataSource(name, shape.StepName(t, 2)); r != nil {
+		if r := s.module.DataSource(name, module.StepName(t, 2)); r != nil {
 			return s.resource(r).value, t[3:]
 		}
 	default:

@@ -101,7 +101,7 @@ func (u *unknownSearch) searchReference(s *scope, reference hcl.Traversal) Unkno
 	case "each", "count", "self":
 		return UnknownCause{}
 	case "var":
-		name := shape.StepName(reference, 1)
+		name := module.StepName(reference, 1)
 		if s.call != nil && s.call.Arguments[name] != nil { // The caller sets the variable.
 			return u.searchExpr(s.parent, s.call.Arguments[name].Expr)
 		}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -21,7 +20,7 @@ func (source editedObject) cause(e edit) Cause {
 	object := source.objectWith(e)
 	c.Field = keyedPath(object, c.Path)
 	c.OnlyWhiteSpace = e.changesOnlyWhiteSpace()
-	c.patchEdits = wording.NewPatchEdits(source.editsInPatch(e))
+	c.PatchEdits = source.editsInPatch(e)
 	if mask.IsSensitiveField(source.new.Group(), source.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
 		c.From = maskIfPresent(e.old)
 		c.To = maskIfPresent(e.new)

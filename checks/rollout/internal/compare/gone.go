@@ -1,23 +1,9 @@
 package compare
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
-
-// Gone lists the ClusterClasses and templates that a change deletes: those in base (the old state) but
-// not in desired. Both snapshots must come from the same files.
-func Gone(desired, base *model.Snapshot) []*model.Object {
-	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
-		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
-		isTemplate := IsRelevantKind(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template")
-		isClassOrTemplate := o.GroupKind() == ClassKind || isTemplate
-		return stays || !isClassOrTemplate
-	})
-}
 
 // baseWithoutDeleted returns the base without the deleted objects. ClusterClasses stay, because admission
 // refuses to delete a class that is in use.

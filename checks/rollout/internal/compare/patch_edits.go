@@ -21,8 +21,6 @@ import (
 //	Cause, which baselines store   spec.strategicPatches changed
 //	Report                         spec.strategicPatches: machine.kubelet.extraArgs.cloud-provider removed
 
-type patchEdits = wording.PatchEdits
-
 // editsInPatch returns the settings that differ in the patches to which an edit belongs. It returns nil for
 // any other edit, and if the patches cannot be compared.
 func (source editedObject) editsInPatch(e edit) []wording.Edit {
@@ -103,9 +101,9 @@ func expandPatchEdits(causes []Cause) []Cause {
 	var leading, trailing []Cause
 	expanded := map[string]bool{}
 	for _, c := range causes {
-		settings := lists.Map(wording.PatchEditsOf(c), func(e wording.Edit) Cause {
+		settings := lists.Map(c.PatchEdits, func(e wording.Edit) Cause {
 			setting := c
-			setting.Field, setting.From, setting.To, setting.patchEdits = e.Path, e.From, e.To, patchEdits{}
+			setting.Field, setting.From, setting.To, setting.PatchEdits = e.Path, e.From, e.To, nil
 			return setting
 		})
 		if len(settings) == 0 {

@@ -54,7 +54,7 @@ func (t *topology) editedKeys(section string) []string {
 
 	for key := range oldValues.Fields() {
 		// A live object may have keys that others wrote, which applying the manifest does not remove.
-		if !newValues.Get(key).Present() && model.ProvenanceOf(t.old) != model.Stored {
+		if !newValues.Get(key).Present() && t.old.Provenance() != model.Stored {
 			keys = append(keys, key)
 		}
 	}

@@ -1,11 +1,8 @@
 package compare
 
 import (
-	"cmp"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/preflight"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
@@ -43,18 +40,8 @@ func (m *assessment) failingPreflightIn(store *objectStore, definition *model.Ob
 		ControlPlaneVersion: controlPlane,
 		BootstrapTemplate:   model.RefKind(bootstrapRefOf(p)),
 		ClusterHasTopology:  hasTopology(m.newStore.find(ClusterKind, p.Namespace, p.Cluster)),
-		SkippedChecks:       skippedPreflightChecks(store, definition, p),
+		SkippedChecks:       preflight.SkippedChecks(definition, store.findReferenced(bootstrapRefOf(p), p.Namespace)...),
 	}.FailingCheck()
-}
-
-// skippedPreflightChecks reads the annotation of the pool, or else of its bootstrap template.
-func skippedPreflightChecks(store *objectStore, definition *model.Object, p *pool) string {
-	text, _ := definition.Annotation(wellknown.SkipPreflightChecksAnnotation)
-	for _, template := range store.findReferenced(bootstrapRefOf(p), p.Namespace) {
-		onTemplate, _ := template.Annotation(wellknown.SkipPreflightChecksAnnotation)
-		text = cmp.Or(text, onTemplate)
-	}
-	return text
 }
 
 func bootstrapRefOf(p *pool) model.Value {

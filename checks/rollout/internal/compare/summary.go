@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -83,7 +82,7 @@ func leadingTemplateEdits(causes []Cause) []Cause {
 func withTemplateKind(c Cause) Cause {
 	kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ") // Via is "Kind name" of the template
 	c.Field = kind + " " + cmp.Or(c.Field, c.Path)
-	c.patchEdits = wording.NewPatchEdits(withPathPrefix(kind+" ", wording.PatchEditsOf(c)))
+	c.PatchEdits = withPathPrefix(kind+" ", c.PatchEdits)
 	c.Inside = false
 	return c
 }

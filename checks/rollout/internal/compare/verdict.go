@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Answer says whether a change replaces (rolls) the machines of a pool.
@@ -165,6 +166,6 @@ type Cause struct {
 	OnlyWhiteSpace bool `json:"-"`
 	// UserData is the Secret that Path is in, or the object that makes it, if the cause is an edit of user data.
 	UserData model.Reference `json:"-"`
-	// patchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.
-	patchEdits
+	// PatchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.
+	PatchEdits []wording.Edit `json:"-"`
 }

@@ -179,9 +179,9 @@ func (o *admissionTestOptions) loadChange(ctx context.Context) (*model.Snapshot,
 
 	// Files may have been saved from a cluster, so a status with content is kept. A git revision is a
 	// desired state, in which no status counts.
-	cleanStatus := model.WithoutEmptyStatus
+	cleanStatus := (*model.Object).WithoutEmptyStatus
 	if base.Kind == cli.BaseRef {
-		cleanStatus = model.AsManifest
+		cleanStatus = (*model.Object).AsManifest
 	}
 	desired = model.MapObjects(desired, cleanStatus)
 	if base.Snapshot != nil {

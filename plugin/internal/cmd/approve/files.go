@@ -82,7 +82,7 @@ func (f *approvalFile) read(name string) (err error) {
 	if f.manifest, err = workdir.ReadWorkTree(name); err != nil {
 		return err
 	}
-	docs, err := source.ParseDocuments(name, f.manifest, source.Limits{})
+	docs, err := source.ParseDocuments(name, f.manifest)
 	if err != nil {
 		return err
 	}

@@ -27,8 +27,8 @@ func (o *OutputOptions) WriteReports(doc report.Document) error {
 		check.Mask(o.Variables.Mask)
 	}
 	catalog.CompleteFixes(doc.Findings(), o.policy().Fails)
-	if withVerdict, ok := doc.(coverage.Report); ok {
-		o.policy().StoreIn(withVerdict)
+	if withVerdict, ok := doc.(interface{ SetPolicy(coverage.Policy) }); ok {
+		withVerdict.SetPolicy(o.policy())
 	}
 	doc.Seal()
 	for _, t := range o.Destinations {

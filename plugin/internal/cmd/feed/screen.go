@@ -81,7 +81,7 @@ func (s *Screen) Draw(view pool.View) {
 		return
 	}
 
-	rows := report.LiveRows(pool.WrapView(view), report.Style{Width: width, Color: s.color}, height/2)
+	rows := report.LiveRows(view, report.Style{Width: width, Color: s.color}, height/2)
 	frame := wrapOff + "\n" + strings.Join(rows, "\n") + wrapOn + fmt.Sprintf(cursorUpFormat, len(rows))
 	if s.color {
 		frame += resetColor // The last row may be cut within a colour.

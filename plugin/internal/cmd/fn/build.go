@@ -115,7 +115,7 @@ func isRenamed(item model.Value) bool {
 
 // pairWithInput finds the input item of each built object, by the annotation indexKey.
 func pairWithInput(listYAML []byte, input []model.Value) ([]builtItem, error) {
-	docs, err := source.ParseDocuments("<stdin>", listYAML, source.Limits{})
+	docs, err := source.ParseDocuments("<stdin>", listYAML)
 	if err != nil {
 		return nil, err
 	}

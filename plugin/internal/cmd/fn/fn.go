@@ -154,7 +154,7 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 		doc.Merge(result.found)
 		record = append(record, result.coverage)
 	}
-	record.AddTo(doc, &doc.Result) // Add a note for each thing that a group could not check.
+	doc.AddCoverage(record) // Add a note for each thing that a group could not check.
 	doc.Seal()
 	return doc, o.output.ExitCode(doc), nil
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -91,7 +90,7 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 }
 
 func (o *fnOptions) readStdin() ([]byte, error) {
-	data, err := workdir.ReadAtMost(o.In, maxInputBytes)
+	data, err := inputfile.ReadAtMost(o.In, maxInputBytes)
 	if len(data) > maxInputBytes {
 		return nil, fmt.Errorf("standard input is larger than %d MiB, the limit for a ResourceList: split the build, or pipe its output to `check -f -`", maxInputBytes>>20)
 	}
@@ -102,7 +101,7 @@ func (o *fnOptions) readStdin() ([]byte, error) {
 }
 
 func parseResourceList(data []byte) (model.Value, error) {
-	docs, err := source.ParseDocuments("<stdin>", data, source.Limits{})
+	docs, err := source.ParseDocuments("<stdin>", data)
 	if err != nil {
 		return model.Value{}, err
 	}

@@ -75,7 +75,7 @@ func (c *invocation) suppressRenderFindings(req *checkrun.Request, findings []mo
 	if len(findings) == 0 {
 		return doc.Result, nil
 	}
-	items := source.Memory(lists.Map(c.built.items, builtItem.Node), req.Input.Files.Namespace, nil)
+	items := source.Memory(lists.Map(c.built.items, builtItem.Node), req.Input.Files.Namespace)
 	err := req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
 	return doc.Result, err
 }
@@ -159,7 +159,7 @@ func alignNamespaces(base, head []*model.Object, namespace string) {
 
 // isVersionedLiveObject reports whether an object with a version was saved from a cluster. The defaults
 // that the API server has added to it would look like changes.
-func isVersionedLiveObject(o *model.Object) bool { return hasVersion(o) && model.IsExport(o) }
+func isVersionedLiveObject(o *model.Object) bool { return hasVersion(o) && o.IsExport() }
 
 // byOccurrence splits objects into sets with unique names, because a kpt package may repeat a name. The
 // objects a, b, a become {0: [a, b], 1: [a]}, so that the second a is compared with the base's second a.

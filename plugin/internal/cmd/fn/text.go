@@ -52,7 +52,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (string, []model.NotEvaluated) {
 	notes := doc.NotEvaluated()
 	result := coverage.Policy{FailOn: doc.FailOn, RequireComplete: doc.RequireComplete}.Describe(doc.Findings(), notes)
-	switch caveat := coverage.Of(doc).Caveat(); {
+	switch caveat := doc.Coverage.Caveat(); {
 	case c.hasBase() && doc.Verdict() != "":
 		return doc.Verdict(), notes
 	case slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase):

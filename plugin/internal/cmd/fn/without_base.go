@@ -50,7 +50,7 @@ func lacksOnlyBase(doc *report.Check) bool {
 	var missing []model.NotEvaluated
 	// A missing input may hide one subject, a part of the input, or the whole answer. All of them count.
 	for _, extent := range []coverage.GapExtent{coverage.Subject, coverage.Part, coverage.Whole} {
-		missing = append(missing, coverage.Of(doc).Gaps(coverage.Rollouts, extent)...)
+		missing = append(missing, doc.Coverage.Gaps(coverage.Rollouts, extent)...)
 	}
 	return len(missing) == 1 && checkrun.LacksBase(missing[0])
 }
@@ -75,7 +75,7 @@ func (c *invocation) blocksForLackOfBase(f *model.Finding) bool {
 // withIncompleteChecks appends which checks could not examine all of their input. It leaves out the prediction of
 // rollouts, which is always incomplete without a base.
 func withIncompleteChecks(verdict string, doc *report.Check) string {
-	caveat := coverage.Of(doc).Without(coverage.Rollouts).Caveat()
+	caveat := doc.Coverage.Without(coverage.Rollouts).Caveat()
 	if caveat == "" {
 		return verdict
 	}

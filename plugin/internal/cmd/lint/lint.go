@@ -102,7 +102,8 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 		"With two plans, lint reports the changes that only the second plan makes.")
 	fs.BoolVar(&o.strict, "strict", false, "exit with 1 on warnings as well as errors")
 	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "report the warnings of these rules as info\n"+
-		"This also applies to errors that were warnings in an earlier release.")
+		"This also applies to the errors of pool/bootstrap-mismatch, output/provider-id-mismatch, output/provider-id-format and output/members-mismatch, "+
+		"and to that of pool/members-filtered about the output "+contract.ProviderIDList+".")
 	fs.BoolVar(&o.showUnknown, "show-unknown", false, "list the rules that could not be evaluated")
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of CAPTF's linter tfcapi-lint; works for one module only")
 	fs.BoolVar(&o.fix, "fix", false, "edit the module's files to fix the findings that have an automatic fix\n"+

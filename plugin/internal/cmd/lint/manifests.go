@@ -25,7 +25,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 	if err != nil {
 		return nil, nil, err
 	}
-	snapshot = model.MapObjects(snapshot, model.WithoutEmptyStatus)
+	snapshot = model.MapObjects(snapshot, (*model.Object).WithoutEmptyStatus)
 	hasPools := slices.ContainsFunc(snapshot.Kinds(), checkrun.IsMachinePoolKind)
 	unlintedModules, err := o.unreadModules(hasPools)
 	if err != nil {

@@ -57,7 +57,7 @@ func (o *Options) Run(ctx context.Context) error {
 
 	// The report says what was checked, so that checking nothing is not a pass.
 	record := slices.Concat(o.moduleCoverage(trees, modules), planCoverage, manifestCoverage)
-	record.AddTo(doc, &doc.Result)
+	doc.AddCoverage(record)
 	reportErr := o.SuppressAndWrite(doc, suppression.RunInputs{
 		Clock:     o.Clock,
 		Snapshots: []*model.Snapshot{manifests},

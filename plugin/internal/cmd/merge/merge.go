@@ -15,7 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -144,9 +143,9 @@ func (o *reportMergeOptions) findReports(ctx context.Context, files []string) ([
 		if name != "-" {
 			continue
 		}
-		data, err := io.ReadAll(io.LimitReader(o.In, maxReportBytes+1))
+		data, err := inputfile.ReadAtMost(o.In, maxReportBytes)
 		if err != nil {
-			return nil, fmt.Errorf("read report: %w", err)
+			return nil, fmt.Errorf("read report %s: %w", name, err)
 		}
 		out[i] = reportFromBytes(name, data)
 	}
@@ -214,7 +213,7 @@ func (r storedReport) read() ([]byte, error) {
 		return nil, fmt.Errorf("read report: %w", err)
 	}
 	defer f.Close()
-	data, err := workdir.ReadAtMost(f, maxReportBytes)
+	data, err := inputfile.ReadAtMost(f, maxReportBytes)
 	if err != nil {
 		return nil, fmt.Errorf("read report %s: %w", r.name, err)
 	}

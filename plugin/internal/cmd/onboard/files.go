@@ -153,12 +153,7 @@ func (s Setup) gateFlags() string {
 }
 
 // jobFlags returns the flags of a job that init writes.
-func (s Setup) jobFlags() string {
-	if s.Plugin.lacksFetchPublic() {
-		return s.gateFlags()
-	}
-	return s.gateFlags() + " --fetch-public"
-}
+func (s Setup) jobFlags() string { return s.gateFlags() + " --fetch-public" }
 
 const fetchPublicNote = "With --fetch-public, the job downloads charts, artifacts and files from any public HTTPS host that a change names, without logins."
 
@@ -209,10 +204,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	cannotRun := lacksPlugin(root, job)
 	if job.Written {
-		steps = append(steps, s.Plugin.installNote(s.CI, job.Path))
-		if !s.Plugin.lacksFetchPublic() {
-			steps = append(steps, fetchPublicNote)
-		}
+		steps = append(steps, s.Plugin.installNote(s.CI, job.Path), fetchPublicNote)
 	} else if cannotRun {
 		steps = append(steps, "The existing job cannot run, because it lacks the repository or version of this plugin. "+
 			"Delete "+job.Path+", after saving any edits of your own, and run init --write again with --plugin-repository URL --plugin-version TAG_OR_COMMIT.")

@@ -70,7 +70,7 @@ func (c *gitlabConfig) addFile(repository fs.FS, name string) {
 		c.incomplete = true
 		return
 	}
-	docs, err := source.ParseDocuments(name, text, source.Limits{})
+	docs, err := source.ParseDocuments(name, text)
 	if err != nil || len(docs) == 0 {
 		c.incomplete = c.incomplete || err != nil
 		return

@@ -3,7 +3,6 @@ package onboard
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -90,21 +89,19 @@ func TestWorkflowFollowsTheBuild(t *testing.T) {
 	}
 }
 
-func TestJobGetsFetchPublicIfItsReleaseHasThatFlag(t *testing.T) {
-	for version, want := range map[string]bool{"v0.19.0": false, "v0.20.0": false, "v0.21.0-rc.1": true, "v1.0.0": true, "main": true} {
-		for system, job := range map[string]string{GitHub: githubWorkflow, GitLab: gitlabJob} {
-			t.Run(system+" "+version, func(t *testing.T) {
-				s := Setup{Root: t.TempDir(), CI: system, Manifests: ".", Plugin: Plugin{Repository: "https://github.com/acme/gate", Version: version}}
+func TestJobGetsFetchPublic(t *testing.T) {
+	for system, job := range map[string]string{GitHub: githubWorkflow, GitLab: gitlabJob} {
+		t.Run(system, func(t *testing.T) {
+			s := Setup{Root: t.TempDir(), CI: system, Manifests: ".", Plugin: Plugin{Repository: "https://github.com/acme/gate", Version: "v1.0.0"}}
 
-				files, notes, err := s.Write()
+			files, notes, err := s.Write()
 
-				require.NoError(t, err)
-				for _, f := range files {
-					assert.Equal(t, want && f.Path == job, strings.Contains(f.text, "--fetch-public"), f.Path)
-				}
-				assert.Equal(t, want, slices.Contains(notes, fetchPublicNote))
-			})
-		}
+			require.NoError(t, err)
+			for _, f := range files {
+				assert.Equal(t, f.Path == job, strings.Contains(f.text, "--fetch-public"), f.Path)
+			}
+			assert.Contains(t, notes, fetchPublicNote)
+		})
 	}
 }
 

@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/Masterminds/semver/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
@@ -65,13 +63,6 @@ func (p Plugin) actionRevision() string {
 
 // FromSource reports whether the job builds the plugin.
 func (p Plugin) FromSource() bool { return p.Version != "" && !project.IsReleaseTag(p.Version) }
-
-// lacksFetchPublic reports whether the job installs an earlier release, which would fail on that flag.
-func (p Plugin) lacksFetchPublic() bool {
-	version, err := semver.NewVersion(p.Version)
-	isOtherRelease := err == nil && project.IsReleaseTag(p.Version) && p.releaseCommit == ""
-	return isOtherRelease && !version.GreaterThan(semver.MustParse("v0.20.0"))
-}
 
 // installNote says what the job installs, or which flags are missing for that.
 func (p Plugin) installNote(system, job string) string {

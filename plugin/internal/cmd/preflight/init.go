@@ -75,7 +75,7 @@ featureGates as flags. The command warns of other settings that the Job will lac
 				return err
 			}
 			o.completeFromClone(cmd.Context())
-			o.chooseChart()
+			o.checkApprovalsDir()
 			return o.run(jobCommand.Flags())
 		},
 	}

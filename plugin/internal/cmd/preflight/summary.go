@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -49,7 +49,7 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 	if outcome.Status == coverage.Passed {
 		s.Status = "PASSED"
 		// Even on a pass, name the changes whose effect on the pools could not be evaluated.
-		for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
+		for _, n := range doc.Coverage.Gaps(coverage.Rollouts, coverage.Subject) {
 			s.Reasons = append(s.Reasons, clean(n.Because))
 		}
 		return s
@@ -73,7 +73,7 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 // machines, and for a release or file that could not be evaluated.
 func mayAdviseFlag(f *model.Finding) bool {
 	if f.RepeatedNote == "" || f.Fix == nil {
-		return f.Rule == ruleid.TooMany
+		return f.Rule == gate.TooManyID
 	}
 	advisesOnlyReview := len(f.Fix.Remedies) == 1 && f.Fix.Remedies[0].Kind == model.RemedyReview
 	return !advisesOnlyReview

@@ -86,7 +86,7 @@ func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
 	}
 	// This adds the gaps to the report as "not evaluated" notes, or nothingCompared if nothing was examined.
 	record := coverage.Record{{Check: coverage.RenderVersions, Result: compared, IfNoSubject: nothingCompared}}
-	record.AddTo(doc, &doc.Result)
+	doc.AddCoverage(record)
 }
 
 func integerVersion(side *render.Side) *int64 {

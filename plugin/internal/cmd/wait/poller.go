@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/wallclock"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
@@ -73,7 +74,7 @@ func (r *poller) poll(ctx context.Context) (*pollResult, error) {
 	out.warnings = append(out.warnings, notes...)
 	for _, s := range out.pools {
 		if s.ProviderWarning != "" {
-			out.warnings = append(out.warnings, s.ID.String()+": the provider has recorded a Warning Event since the pool last changed: "+s.ProviderWarning)
+			out.warnings = append(out.warnings, s.ID.String()+": "+health.ProviderWarningSentence+": "+s.ProviderWarning)
 		}
 	}
 	out.revisionCaveat = r.revisionCaveat

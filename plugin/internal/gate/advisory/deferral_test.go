@@ -28,7 +28,7 @@ func storedPool(baseline, target string) string {
 }
 
 func TestDeferralNeedsTheDesignAndTheFormula(t *testing.T) {
-	in, err := payload.NewCluster(snapshot(t, hostedPool(sharedIngress, "")).List(nodepool.HostedClusterKind, "")[0]).Rollout("4.20.8", "")
+	in, err := payload.Inputs{Cluster: payload.NewCluster(snapshot(t, hostedPool(sharedIngress, "")).List(nodepool.HostedClusterKind, "")[0]), Version: "4.20.8"}.Rollout()
 	require.NoError(t, err)
 	config, first, merged := payload.Sum("configuration"), payload.RolloutFormulas()[0], payload.RolloutFormulas()[1]
 	old, baseline, target := first.HashWithoutVersion(config, in).String(), merged.HashWithoutVersion(config, in).String(), merged.Hash(config, in).String()

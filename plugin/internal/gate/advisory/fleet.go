@@ -100,7 +100,7 @@ func nodePools(in Input) []*pool {
 		self := manifest.ToMap(o) // if it cannot be read, conditions on it are unknown
 		operator := p.JudgeOperator()
 		out = append(out, &pool{
-			verdict: verdict, object: o, operator: operator, rolloutHash: rolloutHashStateOf(p, operator), unmanaged: !p.Automated,
+			verdict: verdict, object: o, operator: operator, rolloutHash: rolloutHashStateOf(p, operator), unmanaged: !p.ManagesMachines,
 			subject: provider.Subject{
 				Kinds: []string{o.Kind}, Self: self, HAProxy: predict.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
 				IPv6: hasIPv6(p.HostedCluster),

@@ -53,7 +53,7 @@ func (s *manifestCollector) collect(pool rollout.Rollout) []*excerpt {
 func (s *manifestCollector) existsOnlyInCluster(e *excerpt) bool {
 	// Rendered means that an object has neither a status nor a resourceVersion. Loading may have dropped an
 	// empty status, but existing approvals were computed with it, so AsRead brings it back.
-	isLive := !model.AsRead(e.object).Rendered()
+	isLive := !e.object.AsRead().Rendered()
 	return isLive && getObject(s.desired, e.object.Reference()) == nil
 }
 

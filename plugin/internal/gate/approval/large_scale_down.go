@@ -55,6 +55,6 @@ func EntryFromDigest(subject, digest, reason string) Entry {
 // mayHaveShownScaleDown reports whether the pool rolls and has a large scale-down, and an entry says nothing
 // about sizes. The entry then need only match the rollout.
 func (s Subject) mayHaveShownScaleDown(stored Entry) bool {
-	rollsAndShrinks := poolspec.IsOnlyLarge(s.scaleDown) && s.Action != ScaleDown
+	rollsAndShrinks := s.scaleDown != nil && s.scaleDown.OnlyLarge && s.Action != ScaleDown
 	return rollsAndShrinks && stored.Action != ScaleDown && stored.ScaleDownTo == nil && !stored.hasSource(noLargeScaleDown)
 }

@@ -100,17 +100,25 @@ func (p *poll) awaitInstances(ctx context.Context, pool *Pool, live propagation.
 		return propagation.Delay{}, false
 	case r.state == instancesRolled:
 		return propagation.Delay{}, true
-	case pool.recordsAutomaticUpgrade(r.before):
-		p.note("%s: AKS has already upgraded the cluster to %s, so wait expects no further rollout", displayName(live.Reference()), r.before.autoUpgradeVersion)
-		return propagation.Delay{}, false
-	case pool.rollsOnlyForFirstValues && current.hasUpdateCondition(): // Without that condition, a real update would pass unseen.
-		p.note("%s: the pool may already have the value that the change adds, so wait expects a rollout only if the provider reports one", displayName(live.Reference()))
-		return propagation.Delay{}, false
-	case p.revertsUpdateThatNeverBegan(ctx, pool, r):
-		p.note("%s: the change takes back an update that does not seem to have begun, so wait expects no rollout", displayName(live.Reference()))
+	}
+	if why := p.whyNoRolloutIsExpected(ctx, pool, r, current); why != "" {
+		p.note("%s: %s", displayName(live.Reference()), why)
 		return propagation.Delay{}, false
 	}
 	return propagation.Delay{Stage: propagation.Underway, Object: live.Kind + "/" + live.Name, Reason: "RolloutNotConfirmed", Message: r.describe(live)}, true
+}
+
+// whyNoRolloutIsExpected says why the cloud may do nothing although `check` predicts a rollout, or returns "".
+func (p *poll) whyNoRolloutIsExpected(ctx context.Context, pool *Pool, r *instanceRollout, current instanceRecord) string {
+	switch {
+	case pool.recordsAutomaticUpgrade(r.before):
+		return "AKS has already upgraded the cluster to " + r.before.autoUpgradeVersion + ", so wait expects no further rollout"
+	case pool.rollsOnlyForFirstValues && current.hasUpdateCondition(): // Without that condition, a real update would pass unseen.
+		return "the pool may already have the value that the change adds, so wait expects a rollout only if the provider reports one"
+	case p.revertsUpdateThatNeverBegan(ctx, pool, r):
+		return "the change takes back an update that does not seem to have begun, so wait expects no rollout"
+	}
+	return ""
 }
 
 // rolloutAtFirstPoll is for a command that started after the sync. Only timestamps show what has happened since.

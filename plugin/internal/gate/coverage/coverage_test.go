@@ -25,11 +25,8 @@ func TestOnlyACheckThatReportsIsComplete(t *testing.T) {
 		Entry{Check: RenderVersions, IfNoSubject: none, Result: Result{Examined: 1, Gaps: NewGaps(Subject, unreadable)}},
 	)
 
-	var report Holder
-	var result model.Result
-	record.AddTo(&report, &result)
-	assert.Equal(t, []model.NotEvaluated{none, refused, unreadable}, result.NotEvaluated)
-	assert.Equal(t, "pool modules and drains were not evaluated; some rendered output was not compared", Of(&report).Caveat())
+	assert.Equal(t, []model.NotEvaluated{none, refused, unreadable}, record.Notes())
+	assert.Equal(t, "pool modules and drains were not evaluated; some rendered output was not compared", record.Caveat())
 
 	unseenEdit := Result{Examined: 1, Gaps: NewGaps(Subject, model.NotEvaluated{ID: "chart-edit"})}
 	assert.Contains(t, Record{{Check: RenderVersions, Result: unseenEdit}}.Caveat(), "no effect with the checked values")

@@ -67,7 +67,7 @@ func (p *pool) clusterLabels() map[string]string {
 			}
 		}
 	}
-	maps.Copy(labels, stringMap(p.cluster.Find("metadata", "labels")))
+	maps.Copy(labels, p.cluster.Find("metadata", "labels").TextMap())
 
 	if p.cluster.Find("spec", "topology").Exists() {
 		labels[clusterv1.ClusterNameLabel] = p.Cluster
@@ -83,7 +83,7 @@ func (p *pool) machineLabels(nodes []*node) map[string]map[string]string {
 	byNode := map[string]map[string]string{}
 	for _, n := range nodes {
 		labels := p.builtInLabels(n)
-		maps.Copy(labels, stringMap(p.machineOf(n).Find("metadata", "labels")))
+		maps.Copy(labels, p.machineOf(n).Find("metadata", "labels").TextMap())
 		maps.Copy(labels, poolLabels)
 		byNode[n.Name] = labels
 	}

@@ -133,17 +133,9 @@ func (s managementObjects) retainedValue(manifest *model.Object, keys ...string)
 func (p *pool) machineMetadata(part string) map[string]string {
 	merged := map[string]string{}
 	for _, layer := range slices.Backward(p.settingLayers()) {
-		maps.Copy(merged, stringMap(firstValue(layer, metadataFields...).Find(part)))
+		maps.Copy(merged, firstValue(layer, metadataFields...).Find(part).TextMap())
 	}
 	return merged
-}
-
-func stringMap(value model.Value) map[string]string {
-	texts := map[string]string{}
-	for key, field := range value.Fields() {
-		texts[key] = field.Text()
-	}
-	return texts
 }
 
 // parseTimeout reads seconds or a text such as 10m. It is zero for anything else.

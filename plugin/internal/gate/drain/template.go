@@ -148,7 +148,7 @@ func (t *nodeTemplate) addKubeletFlag(flag string, value model.Value) {
 
 // addLabels accepts a mapping, a list of key=value, or one comma-separated string of those.
 func (t *nodeTemplate) addLabels(written model.Value) {
-	maps.Copy(t.labels, stringMap(written))
+	maps.Copy(t.labels, written.TextMap())
 	for _, item := range written.Items() {
 		t.addLabels(item)
 	}

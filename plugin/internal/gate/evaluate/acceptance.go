@@ -72,8 +72,8 @@ func (a *acceptor) newlyAdmitted(result mgmtResult, earlier acceptedRefusals) ma
 		}
 	}
 
-	a.markApproved(pointersTo(failing))
-	refusals := lists.Filter(pointersTo(failing), refusesObject)
+	a.markApproved(lists.Pointers(failing))
+	refusals := lists.Filter(lists.Pointers(failing), refusesObject)
 	a.markSuppressed(refusals)
 	for _, f := range refusals {
 		admitted[f.Object.Reference()] = true
@@ -169,12 +169,4 @@ func union(sets ...map[model.Reference]bool) map[model.Reference]bool {
 		maps.Copy(all, set)
 	}
 	return all
-}
-
-func pointersTo(findings []model.Finding) []*model.Finding {
-	pointers := make([]*model.Finding, len(findings))
-	for i := range findings {
-		pointers[i] = &findings[i]
-	}
-	return pointers
 }

@@ -79,7 +79,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
 	var predictions []Prediction
 	for _, evaluated := range mgmtResults {
-		predictions = append(predictions, evaluated.acceptor.settle(pointersTo(evaluated.Findings))...)
+		predictions = append(predictions, evaluated.acceptor.settle(lists.Pointers(evaluated.Findings))...)
 	}
 
 	// The command that accepts a refusal also approves what the edit then does, so the report must show that.

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/waiting"
@@ -172,7 +173,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	out.Findings = withRemedies(out.Findings, evaluated.remarks, in.Rollouts)
 	// One sync needs all its approvals at once, so their time windows must overlap.
 	out.Findings = append(out.Findings, waiting.CheckWindows(scope, in, matcher)...)
-	pipeline.AssignFindings(pointersTo(out.Findings), scope)
+	pipeline.AssignFindings(lists.Pointers(out.Findings), scope)
 	return out, nil
 }
 

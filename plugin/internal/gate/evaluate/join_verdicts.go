@@ -10,14 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Join adds the verdicts of another management cluster, which is named by its folder. If clusters/east and
-// clusters/west both have a pool web, that name is ambiguous, so its verdicts get their folder.
-func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
-	v.add(other, folder, ambiguous)
-	v.sort()
-}
-
-// add is Join without sorting, so that a caller with many management clusters can sort once.
+// add adds the verdicts of another management cluster, which is named by its folder. If clusters/east and
+// clusters/west both have a pool web, that name is ambiguous, so its verdicts get their folder. The caller sorts.
 func (v *Verdicts) add(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
 	other.setFolderIfAmbiguous(folder, ambiguous)
 	v.Merge(other.Result)

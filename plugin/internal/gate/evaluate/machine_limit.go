@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -26,7 +25,7 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 
 // excessOnceApproved returns the finding of rollout/too-many that gated lacks only because a pool is not yet approved.
 func (g *gatekeeper) excessOnceApproved(gated Verdicts) model.Result {
-	if slices.ContainsFunc(gated.Findings, func(f model.Finding) bool { return f.Rule == ruleid.TooMany }) {
+	if slices.ContainsFunc(gated.Findings, func(f model.Finding) bool { return f.Rule == gate.TooManyID }) {
 		return model.Result{}
 	}
 	return gate.Evaluate(g.limitInput(gated, knownApprovals(func(rollout.Rollout) string { return "assumed" })))
@@ -56,7 +55,7 @@ func (g *gatekeeper) markSuppressed(findings []*model.Finding) {
 }
 
 func (g *gatekeeper) areAllSuppressed(findings []model.Finding) bool {
-	marked := pointersTo(slices.Clone(findings))
+	marked := lists.Pointers(slices.Clone(findings))
 	g.markSuppressed(marked)
 	return !slices.ContainsFunc(marked, func(f *model.Finding) bool { return f.Suppressed == nil })
 }

@@ -1,24 +1,20 @@
 package evaluate
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // A field that somebody has set with kubectl can block a sync whose manifests did not change. Reverting a commit
-// does not end that block, so this file names the field and its manager in the advice. In a release that Helm 3
-// installed, a default can block such a sync too.
+// does not end that block, so this file names the field and its manager in the advice.
 
 // withManualEditRemedies puts that advice first in each error that such a field causes.
 func withManualEditRemedies(findings []model.Finding, evaluated mgmtResult, rules map[string]model.Meta) []model.Finding {
@@ -77,41 +73,4 @@ func manualEditRemedy(edits []ownership.ManualEdit) string {
 		return "copy " + fields + " from the cluster into the chart, because in a release that Helm 3 installed, such a field counts as removed until the chart has it"
 	}
 	return "copy " + fields + " from the cluster into the manifest, because an apply replaces the whole list"
-}
-
-// possibleDefaults returns the fields that a Helm 3 chart seems to remove from the cluster of an unknown provider.
-// Without the CRD, they cannot be told from defaults.
-func possibleDefaults(f *model.Finding, in mgmtInput) []string {
-	ref := f.Object.Reference()
-	_, isDescribed := provider.Lookup(ref.Group, ref.Kind)
-	if isDescribed || kinds.RoleOf(ref.GroupKind) != kinds.InfrastructureCluster || !slices.Contains(in.withoutSchema, ref.Kind) {
-		return nil
-	}
-	stored, written := in.mgmt.FindInBase(ref), management.Find(ref, in.mgmt.Written)
-	if !ownership.IsFromCluster(stored) || written == nil || !ownership.HidesRemovals(stored) {
-		return nil
-	}
-	return lists.Map(ownership.Of(stored, nil).Get("spec").Removed(stored.Find("spec"), written.Find("spec")), model.Value.Path)
-}
-
-// topologyReplicasNotes names the pools of a topology whose replicas the manifest lacks, and which the rules have
-// assumed to stay although Helm 3 may remove them. The rules give that note themselves for other pools.
-func topologyReplicasNotes(evaluated mgmtResult) []model.NotEvaluated {
-	mgmt := evaluated.mgmt
-	return lists.FilterMap(evaluated.Pools(), func(p verdict.Pool) (model.NotEvaluated, bool) {
-		ref := verdict.DefinitionOf(p.Rollout)
-		stored, written := mgmt.FindInBase(ref), management.Find(ref, mgmt.Written)
-		if !ownership.IsFromCluster(stored) || written == nil || p.TopologyEntry(written).Get("replicas").Exists() {
-			return model.NotEvaluated{}, false
-		}
-		replicas := p.TopologyEntry(mgmt.FindInDesired(ref)).Get("replicas")
-		if size, _ := replicas.Int(); size <= 1 || !ownership.HidesRemovals(stored) {
-			return model.NotEvaluated{}, false
-		}
-		return model.NotEvaluated{
-			ID: "previous-manifest", Object: written.Ref(),
-			Because: fmt.Sprintf("the base does not show whether the change removes %s of Cluster %s, which could delete machines", replicas.Path(), written.Name),
-			How:     "set " + replicas.Path() + ", or check the change with --base-ref",
-		}, true
-	})
 }

@@ -30,7 +30,7 @@ type Prediction struct {
 // drains are. It edits the findings in place.
 func (r *Result) AddPredictions(findings []model.Finding) {
 	for _, a := range r.acceptors {
-		r.Predictions = append(r.Predictions, a.settle(lists.Filter(pointersTo(findings), a.isAboutOwnObject))...)
+		r.Predictions = append(r.Predictions, a.settle(lists.Filter(lists.Pointers(findings), a.isAboutOwnObject))...)
 	}
 }
 

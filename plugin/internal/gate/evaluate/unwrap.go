@@ -134,7 +134,7 @@ func (u *unwrapped) addYAMLStream(text string, origin model.Origin) (isPlain boo
 		if err := decoder.Decode(&document); err != nil {
 			return errors.Is(err, io.EOF)
 		}
-		converter := tree.Preparer{Bounds: *tree.DefaultBounds}
+		converter := tree.Preparer{Bounds: tree.DefaultBounds}
 		parsed, err := converter.Tree(document.Content[0])
 		if err != nil {
 			return false

@@ -39,8 +39,9 @@ func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var joined Verdicts
 			for i, a := range []answer{c.east, c.west} {
-				joined.Join(verdicts(a), fmt.Sprint(i), func(model.Reference) bool { return true })
+				joined.add(verdicts(a), fmt.Sprint(i), func(model.Reference) bool { return true })
 			}
+			joined.sort()
 			var pools, nodePools []answer
 			for _, r := range joined.Rollouts {
 				pools = append(pools, answer{r.Name, string(r.Rolls), r.ScaledDown})
@@ -63,7 +64,7 @@ func TestOnlyAnAmbiguousNameGetsItsFolder(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			shop := parse(t, cluster+one)
 			var joined Verdicts
-			joined.Join(&Verdicts{
+			joined.add(&Verdicts{
 				Clusters: []upgrade.Judged{{Change: &topology.Change{New: &topology.Cluster{Object: shop}}}},
 				Rollouts: []rollout.Rollout{{Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Name: "web", Cluster: shop.Name}},
 				Result:   model.Result{Findings: []model.Finding{{Object: shop.Ref()}}},

@@ -143,8 +143,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:    "snapshot-fields",
-		Title: "A snapshot was written by an older release of the plugin, and lacks fields that can replace machines",
-		Fix:   "Run the `snapshot` command again with this release.",
+		Title: "A snapshot lacks fields that can replace machines",
+		Fix:   "Run the `snapshot` command again.",
 	},
 	{
 		ID:    "snapshot-checksums",
@@ -578,7 +578,7 @@ var kinds = []Kind{
 	{
 		ID:    "embedded",
 		Title: "A script or an embedded document contains a secret, and some changes to it are not detected",
-		Fix:   "If an earlier release wrote the RenderPin, run `render-version pin`. Otherwise use --open-embedded.",
+		Fix:   "If the RenderPin lacks the script's digest, run `render-version pin`. Otherwise use --open-embedded.",
 	},
 	{
 		ID:       "unequal-fields",

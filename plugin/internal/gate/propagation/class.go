@@ -112,8 +112,8 @@ const cannotEvaluate = "its ClusterClass cannot be evaluated here"
 
 // loadBlueprint combines a ClusterClass with its fetched templates, or says why the result would be unusable.
 func (t *poll) loadBlueprint(clusterClass *model.Object) (_ *engine.Blueprint, whyNot string) {
-	blueprint, err := engine.NewBlueprint(toEngineObject(clusterClass), func(kind schema.GroupKind, name string) engine.Object {
-		return toEngineObject(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: clusterClass.Namespace, Name: name}])
+	blueprint, err := engine.NewBlueprint(poolspec.DecodeObject(clusterClass), func(kind schema.GroupKind, name string) engine.Object {
+		return poolspec.DecodeObject(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: clusterClass.Namespace, Name: name}])
 	})
 	switch {
 	case err != nil || len(blueprint.Missing) > 0:
@@ -135,19 +135,9 @@ func (t *poll) generate(c *class, cluster *model.Object, workerVersions map[stri
 		return nil, c.whyNotComputable
 	}
 	// The error is dropped, as it can quote variables. The controller reports its own in TopologyReconciled.
-	desired, _, err := c.blueprint.Desired(toEngineObject(cluster), workerVersions)
+	desired, _, err := c.blueprint.Desired(poolspec.DecodeObject(cluster), workerVersions)
 	if err != nil || desired == nil {
 		return nil, cannotEvaluate
 	}
 	return desired, ""
-}
-
-// toEngineObject returns nil for an object that is absent or unreadable.
-func toEngineObject(o *model.Object) engine.Object {
-	if o == nil {
-		return nil
-	}
-	data, _ := poolspec.Decode(o.Value)
-	fields, _ := data.(engine.Object)
-	return fields
 }

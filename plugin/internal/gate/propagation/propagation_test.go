@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // The tests in hack/controllers cover what running controllers can show. These cover
@@ -146,7 +147,7 @@ spec: {image: one, files: [{path: /web-x7f2k, mode: "0600"}], tags: {a: a, b: b}
 		{"disk: {size: 10}, ", "", "spec.disk.size"},
 		{"unset: {}", "unset: {spot: false}", "spec.unset.spot"},
 	} {
-		desired := toEngineObject(object(t, "spec: "+textedit.First(same, c.from, c.to)))
+		desired := poolspec.DecodeObject(object(t, "spec: "+textedit.First(same, c.from, c.to)))
 		assert.Equal(t, c.want, objectPair{live, desired}.firstDifference(nameReplacer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
 	}
 }

@@ -129,10 +129,10 @@ func (s *Opened) fillOldFormatFromBase(objects []*model.Object, base *model.Snap
 // If the base is a snapshot too, it is restored from the input in the same way.
 func (s *Opened) restoreChecksums(base *model.Snapshot) {
 	var matched []*model.ObjectRef
-	s.Objects, matched = desired.RestoreMatching(s.Objects, base)
+	s.Objects, matched = desired.Restore(s.Objects, base)
 	if slices.ContainsFunc(base.All(), format.HasVersion) {
 		var inBase []*model.ObjectRef
-		s.Base, inBase = desired.RestoreMatching(base, s.Objects)
+		s.Base, inBase = desired.Restore(base, s.Objects)
 		matched = append(matched, inBase...)
 	}
 

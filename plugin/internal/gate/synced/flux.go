@@ -27,7 +27,7 @@ func Kinds() map[string]model.GroupKind {
 	}
 }
 
-// IsOptionalKind reports whether Check can do without a kind. The RBAC role of earlier releases cannot read it.
+// IsOptionalKind reports whether Check can do without a kind. A role without this permission still works.
 func IsOptionalKind(kind model.GroupKind) bool { return kind == ociRepositoryKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.

@@ -17,17 +17,6 @@ import (
 //	Cause    the sentence of the deciding effect
 //	Because  the edited fields of the deciding effect; a pool of Cluster API has only these
 
-// effectsOf returns the Effects of a NodePool. A user of the Go API may have set only Reasons, from which
-// they are then derived.
-func effectsOf(nodePool predict.Change) []wording.Effect {
-	if len(nodePool.Effects) == len(nodePool.Reasons) {
-		return nodePool.Effects
-	}
-	return lists.Map(nodePool.Reasons, func(reason string) wording.Effect {
-		return wording.Effect{Text: reason, IsCause: reason == nodePool.Cause}
-	})
-}
-
 func decidingEdits(effects []wording.Effect) []rollout.Cause {
 	for _, e := range effects {
 		if e.IsCause {
@@ -98,7 +87,7 @@ func (p Pool) Locate(locate func(*rollout.Rollout) []rollout.Cause) {
 // RewriteReasons updates Reasons and Cause after a report has hidden the secret values in Effects. Only the
 // sentences that quote edited values need that.
 func RewriteReasons(nodePool *predict.Change) {
-	for i, e := range effectsOf(*nodePool) {
+	for i, e := range nodePool.Effects {
 		if !e.ListsEdits {
 			continue
 		}

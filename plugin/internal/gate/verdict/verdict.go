@@ -32,7 +32,6 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 // OfNodePool converts the verdict about a NodePool. It reads the name of the HostedCluster and the
 // autoscaling maximum from the first snapshot that has the NodePool. A snapshot may be nil.
 func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
-	n.Effects = effectsOf(n)
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Cluster: n.FormerCluster, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,

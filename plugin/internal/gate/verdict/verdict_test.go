@@ -44,7 +44,7 @@ func TestReasonsOfNodePool(t *testing.T) {
 		"an upgrade alone is cause":   {nodepool.No, Revision{Rolls: rollout.Yes, Reason: wording.Unstored("new"), Additional: true}, "new", []string{"own", "new"}},
 		"a lifted doubt adds nothing": {nodepool.Unknown, Revision{Rolls: rollout.No, Reason: wording.Unstored("new")}, "own", []string{"own"}},
 	} {
-		p := OfNodePool(predict.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}})
+		p := OfNodePool(predict.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}, Effects: []wording.Effect{{Text: "own", IsCause: true}}})
 		p.Revise(test.revision)
 		_, got := Split([]Pool{p})
 		assert.Equal(t, nodepool.Answer(test.revision.Rolls), got[0].Rolls, name)

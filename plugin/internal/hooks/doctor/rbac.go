@@ -13,8 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -58,7 +56,7 @@ func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedNa
 		return nil, err
 	}
 	var denied []string
-	for _, request := range slices.DeleteFunc(lists.FlatMap(rules, requestsOf), isOptionalRequest) {
+	for _, request := range lists.FlatMap(rules, requestsOf) {
 		allowed, err := c.cluster.Can(ctx, account, request)
 		if err != nil {
 			return nil, err
@@ -92,18 +90,6 @@ func (c *checker) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, e
 	return lists.Filter(rules, func(rule rbacv1.PolicyRule) bool {
 		return slices.ContainsFunc(served.Groups, func(group metav1.APIGroup) bool { return group.Name == rule.APIGroups[0] })
 	}), nil
-}
-
-// isOptionalRequest reports whether the roles that earlier releases generated lack a permission. They still
-// work, and in the few cases where the Job needs that permission, its own report says so.
-func isOptionalRequest(request authorizationv1.ResourceAttributes) bool {
-	return slices.Contains([]authorizationv1.ResourceAttributes{
-		{Verb: "get", Group: kinds.AgentProvider, Resource: "agentmachinetemplates"},
-		{Verb: "get", Group: wellknown.K0rdentGroup, Resource: "managements"},
-		{Verb: "get", Group: wellknown.ClusterAPIGroup, Resource: "machinehealthchecks"},
-		{Verb: "get", Group: wellknown.ClusterAPIGroup, Resource: "machinedrainrules"},
-		{Verb: "list", Group: wellknown.InfrastructureGroup, Resource: "hetznerbaremetalhosts"},
-	}, request)
 }
 
 func requestsOf(rule rbacv1.PolicyRule) (requests []authorizationv1.ResourceAttributes) {

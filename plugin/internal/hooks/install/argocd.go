@@ -60,13 +60,10 @@ func (h Hook) argoFiles() []File {
 		return files
 	}
 
-	files = append(files,
+	return append(files,
 		File{Path: "hook/Chart.yaml", template: "chart.yaml", Optional: true},
-		File{Path: "hook/templates/jobs.yaml", template: "chart-template.yaml", Optional: true})
-	if h.ArgoCD.DeliversApprovals {
-		files = append(files, File{Path: "hook/" + hooks.SharedApprovalsTemplate, template: "chart-approvals.yaml", Optional: true})
-	}
-	return files
+		File{Path: "hook/templates/jobs.yaml", template: "chart-template.yaml", Optional: true},
+		File{Path: "hook/" + hooks.SharedApprovalsTemplate, template: "chart-approvals.yaml", Optional: true})
 }
 
 // SharedApprovalsDir returns the folder in which each Application of a shared hook has its approvals.

@@ -112,9 +112,6 @@ type ArgoCD struct {
 	MutatingVersion string
 	// ReportOnly keeps the admission policies from refusing or changing anything.
 	ReportOnly bool
-	// DeliversApprovals makes the chart of a shared hook deliver each Application's approvals. Without
-	// it, the chart is that of v0.10.0.
-	DeliversApprovals bool
 	// ApprovalsElsewhere is the setting approvalsDir, if that keeps approvals out of a single Application's hook.
 	ApprovalsElsewhere string
 	// Sources are those of the gated Applications. HookSource is the one to add for the hook, as far as it is known.

@@ -53,7 +53,7 @@ func (d *dumpReader) errorAt(line int, problem string) error {
 
 // parse parses a text that begins at a line of the file.
 func (d *dumpReader) parse(text []byte, line int) ([]source.Document, error) {
-	documents, err := source.ParseDocuments(d.path, text, source.Limits{})
+	documents, err := source.ParseDocuments(d.path, text)
 	if failed, ok := errors.AsType[*source.Error](err); ok {
 		return nil, d.errorAt(line+max(failed.Line, 1)-1, failed.Problem)
 	}

@@ -64,7 +64,7 @@ func assumptionsText(offers []evaluate.Offer) string {
 		if len(rules) == 1 {
 			return "The error " + rules[0] + " assumes that " + same[0].Assumption + "."
 		}
-		return "The errors " + joinWithAnd(rules) + " assume that " + same[0].Assumption + "."
+		return "The errors " + lists.JoinWithAnd(rules) + " assume that " + same[0].Assumption + "."
 	}), " ")
 }
 

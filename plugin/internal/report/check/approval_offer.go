@@ -2,7 +2,6 @@ package check
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -74,7 +73,7 @@ func (d *Check) approvalOffer() string {
 	}
 
 	const mayDelete = "Only if you accept that the sync may delete the machines,"
-	switch names := joinWithAnd(harms.names()); {
+	switch names := lists.JoinWithAnd(harms.names()); {
 	case harms.possibleDeletion && names == "":
 		return revert + mayDelete
 	case harms.possibleDeletion:
@@ -88,13 +87,4 @@ func (d *Check) approvalOffer() string {
 	default:
 		return revert + "To approve it, including " + names + ","
 	}
-}
-
-// joinWithAnd returns a text such as "a, b and c".
-func joinWithAnd(names []string) string {
-	last := len(names) - 1
-	if last < 1 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
 }

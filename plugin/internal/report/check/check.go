@@ -80,8 +80,6 @@ type Check struct {
 	// ifAccepted has the further verdicts and changes that follow if the user accepts the errors. It may be nil.
 	ifAccepted *Check
 
-	// decided is true once every pool has its final answer, which is from the start in a report from Of.
-	decided bool
 	// cachedVerdict computes the overall verdict once. It is nil until Seal is called.
 	cachedVerdict func() *Verdict
 }
@@ -100,7 +98,6 @@ func Of(profile string, r *evaluate.Result) *Check {
 		onlyInBase:          len(r.OnlyInBase),
 		breaksBuild:         breaksBuild(r),
 		hasUnrenderablePart: slices.ContainsFunc(r.Gaps, isUnrenderable),
-		decided:             true,
 	}
 	d.setVerdicts(&r.Verdicts)
 	if further := r.IfAccepted; further != nil {
@@ -119,12 +116,9 @@ func Of(profile string, r *evaluate.Result) *Check {
 // pools returns Rollouts and NodePools as one list.
 func (d *Check) pools() []verdict.Pool { return verdict.Join(d.Rollouts, d.NodePools) }
 
-// Seal finishes the report: it counts the findings, and calls Decide if that is still needed.
+// Seal finishes the report: it sorts and counts the findings.
 func (d *Check) Seal() {
 	d.Base.Seal()
-	if !d.decided {
-		d.Decide()
-	}
 	d.cachedVerdict = sync.OnceValue(d.computeVerdict) // lazy, since JSON and similar formats do not use it
 }
 

@@ -19,7 +19,7 @@ func (d *Check) MarshalJSON() ([]byte, error) { return json.Marshal(JSONView(d))
 // encoder validates the output of a MarshalJSON method.
 func JSONView(d *Check) any {
 	return checkJSON{
-		Head:       document.HeadOf(&d.Base),
+		Head:       d.Head(),
 		Profile:    d.Profile,
 		ClusterAPI: rollout.ClusterAPI,
 		Clusters:   document.NonNil(lists.Map(d.reportedClusters(), newClusterJSON)),
@@ -30,7 +30,7 @@ func JSONView(d *Check) any {
 		Files:      d.Files,
 		Notes:      d.notesForJSON(),
 		Approve:    d.Approve,
-		Tail:       document.TailOf(&d.Base),
+		Tail:       d.Tail(),
 	}
 }
 

@@ -7,8 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
-// noteRole says how the text report may abbreviate one of Check.Notes. It is kept beside that list, because
-// the list is a public field of plain strings.
+// noteRole says how the text report may abbreviate one of Check.Notes.
 type noteRole int
 
 const (
@@ -30,8 +29,8 @@ const (
 	BelowPools
 )
 
-// AddNotesAt is Check.AddNotes for another place. It is a function, because Check is public API.
-func AddNotesAt(d *Check, place NotePlace, series []string) {
+// AddNotesAt is AddNotes for another place.
+func (d *Check) AddNotesAt(place NotePlace, series []string) {
 	if d.notePlaces == nil {
 		d.notePlaces = map[int]NotePlace{}
 	}
@@ -42,7 +41,7 @@ func AddNotesAt(d *Check, place NotePlace, series []string) {
 }
 
 // PoolNotes returns the notes that belong directly below the pools.
-func PoolNotes(d *Check, style display.Style) []string {
+func (d *Check) PoolNotes(style display.Style) []string {
 	var notes []string
 	for i, note := range d.Notes {
 		if d.notePlaces[i] == BelowPools {

@@ -88,7 +88,7 @@ func TestNoteBehindTheVerdictSaysHowToSupplyTheInput(t *testing.T) {
 			d = withNotes(rolls)
 
 			record := coverage.Record{{Check: coverage.Rollouts, Result: coverage.Result{Gaps: coverage.NewGaps(coverage.Whole, n)}}}
-			record.AddTo(d, &d.Result)
+			d.AddCoverage(record)
 		}
 		text := d.Text(display.Style{})
 

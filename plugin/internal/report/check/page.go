@@ -84,7 +84,7 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 			owner.write(p)
 		}
 	}
-	writeParagraph(p, PoolNotes(d, style)...)
+	writeParagraph(p, d.PoolNotes(style)...)
 	writeParagraph(p, l.unaffectedLine)
 	sections, alsoIfAccepted := v.SectionsIfAccepted(p.Limit)
 	writeSections(p, sections)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
@@ -75,7 +75,7 @@ func (d *Check) remedySteps(style display.Style) []string {
 	})
 
 	// The advice about the limit may begin with the remedy of another finding, such as how to rename a pool.
-	if i := slices.IndexFunc(all, func(a advice) bool { return a.finding.Rule == ruleid.TooMany }); i >= 0 {
+	if i := slices.IndexFunc(all, func(a advice) bool { return a.finding.Rule == gate.TooManyID }); i >= 0 {
 		limit := all[i].Text
 		all = slices.DeleteFunc(all, func(a advice) bool { return strings.HasPrefix(limit, a.Text+";") })
 	}
@@ -100,7 +100,7 @@ func (d *Check) remedySteps(style display.Style) []string {
 func subjectOfStep(f *model.Finding, remedy model.Remedy) string {
 	// The subject of a finding without an object is a kind and a path, as in "Chart/charts/pools".
 	subject := cmp.Or(document.About(f.Object, ""), strings.Replace(f.Subject, "/", " ", 1), f.File)
-	if f.Rule == ruleid.TooMany || remedy.Kind == model.RemedyKeepPool || f.Object != nil && wording.Mentions(remedy.Text, subject) {
+	if f.Rule == gate.TooManyID || remedy.Kind == model.RemedyKeepPool || f.Object != nil && wording.Mentions(remedy.Text, subject) {
 		return ""
 	}
 	return subject

@@ -52,7 +52,7 @@ func (d *Check) unknowns(unknownPools []rollout.Rollout, findings []*model.Findi
 
 // missingEssentialInput returns the notes about missing input that the whole rollout check depends on.
 func (d *Check) missingEssentialInput() []model.NotEvaluated {
-	return coverage.Of(d).Gaps(coverage.Rollouts, coverage.Whole)
+	return d.Coverage.Gaps(coverage.Rollouts, coverage.Whole)
 }
 
 // mayRoll reports whether machines may roll besides those that are known to.

@@ -80,7 +80,7 @@ func VerdictOf(d *Check) *Verdict {
 }
 
 func (d *Check) computeVerdict() *Verdict {
-	examined := coverage.Of(d)
+	examined := d.Coverage
 	pools := d.pools()
 	impact := impactOf(pools)
 	findings := d.Findings()
@@ -123,7 +123,7 @@ func (d *Check) computeVerdict() *Verdict {
 			v.scaledDown += p.ScaledDown
 		}
 	}
-	if v.run.actual.Status == coverage.Passed || coverage.PolicyOf(d).ReportOnly {
+	if v.run.actual.Status == coverage.Passed || d.Policy().ReportOnly {
 		v.warningsOfPass = len(lists.Filter(findings, func(f *model.Finding) bool { return f.Severity == model.Warning && f.Suppressed == nil }))
 	}
 	v.pending = d.pendingApprovals(pools)
@@ -145,7 +145,7 @@ const (
 func (d *Check) noRolloutReason(poolCount int) noRolloutReason {
 	baseIsGitRevision := d.Files != nil
 	switch {
-	case poolCount == 0 && !baseIsGitRevision, coverage.Of(d).ExaminedNothing(coverage.Rollouts):
+	case poolCount == 0 && !baseIsGitRevision, d.Coverage.ExaminedNothing(coverage.Rollouts):
 		return noPools
 	case d.New:
 		return nothingExists

@@ -17,7 +17,7 @@ func (d *Check) outcomeText(v *Verdict) string {
 	switch run := v.run; {
 	case run.actual.Status == coverage.Passed:
 		return d.passText(v)
-	case coverage.PolicyOf(d).ReportOnly:
+	case d.Policy().ReportOnly:
 		return "passes only because of --report-only"
 	case run.actual.Status != coverage.Failed, len(run.approvable) == 0:
 		return d.policy(d.FailOn).Describe(d.Findings(), d.NotEvaluated())

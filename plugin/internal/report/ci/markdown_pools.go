@@ -24,7 +24,7 @@ func (m *markdown) writePools(d *check.Check) {
 	parts := slices.Concat(
 		lists.Map(v.Sections(m.Style.Limit), m.sectionPart),
 		plainParts(check.CreatedLines(d)),
-		plainParts(check.PoolNotes(d, m.Style)),
+		plainParts(d.PoolNotes(m.Style)),
 		lists.Map(ifAccepted, m.sectionPart),
 		plainParts(remarksIfAccepted),
 	)

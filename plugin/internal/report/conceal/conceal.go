@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Find collects pointers to all printable strings of a report, so that secrets in them can be overwritten in
@@ -174,12 +173,6 @@ func (t *Texts) walkStruct(v reflect.Value) {
 		fields = printedFields(v.Type())
 		t.printed[v.Type()] = fields
 	}
-	if v.Type() == reflect.TypeFor[rollout.Cause]() && v.CanInterface() { // Reflection cannot write to its unexported edits.
-		cause, _ := v.Interface().(rollout.Cause)
-		edits := wording.PatchEditsOf(cause)
-		t.showsPatchKeys = t.showsPatchKeys || len(edits) > 0
-		t.walk(reflect.ValueOf(edits))
-	}
 
 	var from, to *string
 	for _, field := range fields {
@@ -188,6 +181,8 @@ func (t *Texts) walkStruct(v reflect.Value) {
 			from = stringPointer(v.Field(field.index))
 		case "To":
 			to = stringPointer(v.Field(field.index))
+		case "PatchEdits":
+			t.showsPatchKeys = t.showsPatchKeys || v.Field(field.index).Len() > 0
 		}
 		t.walk(v.Field(field.index))
 	}

@@ -1,6 +1,8 @@
 package document
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -24,13 +26,28 @@ type Base struct {
 	Result  model.Result
 	Summary Summary
 	Name    string
+	// Coverage records what the run could and could not examine.
+	Coverage coverage.Record `json:"-"`
 
-	covered //nolint:unused // coverage.Of calls its method
+	policy coverage.Policy
 }
 
-// covered records what the run could and could not examine, which coverage.Of returns for any report. The alias
-// keeps the name of the embedded field out of the public API.
-type covered = coverage.Holder //nolint:unused // Base embeds it
+// AddCoverage adds a record, and its notes to the result. The exit code and a stored report then reflect
+// everything that the verdict does.
+func (b *Base) AddCoverage(r coverage.Record) {
+	b.Result.NotEvaluated = append(b.Result.NotEvaluated, r.Notes()...)
+	b.Coverage = append(b.Coverage, r...)
+}
+
+// SetPolicy tells the report which policy decides the exit code, so that its verdict agrees.
+func (b *Base) SetPolicy(p coverage.Policy) { b.policy = p }
+
+// Policy returns what SetPolicy has stored. By default, errors fail the run.
+func (b *Base) Policy() coverage.Policy {
+	p := b.policy
+	p.FailOn = cmp.Or(p.FailOn, string(model.Error))
+	return p
+}
 
 // Head is the start of a report in JSON.
 type Head struct {
@@ -46,11 +63,11 @@ type Tail struct {
 	Summary      Summary              `json:"summary"`
 }
 
-// HeadOf returns the Head of a report.
-func HeadOf(b *Base) Head { return Head{APIVersion, "Report", b.Name} }
+// Head returns the Head of a report.
+func (b *Base) Head() Head { return Head{APIVersion, "Report", b.Name} }
 
-// TailOf returns the Tail of a report.
-func TailOf(b *Base) Tail {
+// Tail returns the Tail of a report.
+func (b *Base) Tail() Tail {
 	return Tail{NonNil(b.Result.Findings), NonNil(b.Result.NotEvaluated), b.Summary}
 }
 
@@ -58,7 +75,7 @@ func TailOf(b *Base) Tail {
 func (b *Base) Command() string { return b.Name }
 
 // Findings returns pointers to the findings.
-func (b *Base) Findings() []*model.Finding { return Pointers(b.Result.Findings) }
+func (b *Base) Findings() []*model.Finding { return lists.Pointers(b.Result.Findings) }
 
 // Add appends a finding; Seal sorts it in.
 func (b *Base) Add(f model.Finding) { b.Result.Findings = append(b.Result.Findings, f) }
@@ -69,32 +86,23 @@ func (b *Base) NotEvaluated() []model.NotEvaluated { return b.Result.NotEvaluate
 // Seal sorts and counts the findings.
 func (b *Base) Seal() {
 	b.Result.Sort()
-	Recount(b)
+	b.Recount()
 }
 
 // Recount fills in the counts of the summary.
-func Recount(b *Base) {
+func (b *Base) Recount() {
 	s, findings := &b.Summary, b.Result.Findings
 	s.Errors, s.Warnings, s.Infos = model.CountBySeverity(findings)
 	s.Suppressed = len(findings) - s.Errors - s.Warnings - s.Infos
 	s.NotEvaluated = len(b.Result.NotEvaluated)
 }
 
-// BaseText returns the findings and notes as text, which ends a text report.
-func BaseText(b *Base, style display.Style) string {
+// FindingsText returns the findings and notes as text, which ends a text report.
+func (b *Base) FindingsText(style display.Style) string {
 	return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
 }
 
-// Pointers returns a pointer to each element.
-func Pointers(list []model.Finding) []*model.Finding {
-	out := make([]*model.Finding, len(list))
-	for i := range list {
-		out[i] = &list[i]
-	}
-	return out
-}
-
-// Values is the inverse of Pointers.
+// Values is the inverse of lists.Pointers.
 func Values(list []*model.Finding) []model.Finding {
 	return lists.Map(list, func(f *model.Finding) model.Finding { return *f })
 }
@@ -108,13 +116,13 @@ func NonNil[T any](list []T) []T {
 }
 
 // OutcomeText says whether the run passes, in the words with which a verdict begins.
-func OutcomeText(b *Base) string {
-	return coverage.PolicyOf(b).Describe(b.Findings(), b.NotEvaluated())
+func (b *Base) OutcomeText() string {
+	return b.Policy().Describe(b.Findings(), b.NotEvaluated())
 }
 
 // FailingRulesText names the rules whose findings fail the run. It returns "" if there is none.
-func FailingRulesText(b *Base) string {
-	return RulesText(coverage.PolicyOf(b).Decide(b.Findings(), b.NotEvaluated()).Findings)
+func (b *Base) FailingRulesText() string {
+	return RulesText(b.Policy().Decide(b.Findings(), b.NotEvaluated()).Findings)
 }
 
 // RulesText names the first few rules of some findings, and counts the others.

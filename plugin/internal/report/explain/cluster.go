@@ -21,5 +21,5 @@ func clusterStatus(r *health.Report) pool.Status {
 }
 
 func clusterPage(r *health.Report) poolPage {
-	return poolPage{Status: clusterStatus(r), report: r, now: r.Now, wait: health.WaitOf(r.Assessment)}
+	return poolPage{Status: clusterStatus(r), report: r, now: r.Now, wait: r.Assessment.Wait}
 }

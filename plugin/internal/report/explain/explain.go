@@ -15,7 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // Explain is the report of `explain`, of kind ExplainReport: the health of each pool of machines, and
@@ -76,7 +75,7 @@ func (d *Explain) Command() string { return "explain" }
 
 // Findings returns pointers to the findings of the run and of every pool.
 func (d *Explain) Findings() []*model.Finding {
-	return append(document.Pointers(d.Result.Findings), lists.FlatMap(d.linesInReportOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
+	return append(lists.Pointers(d.Result.Findings), lists.FlatMap(d.linesInReportOrder(), func(l *Line) []*model.Finding { return lists.Pointers(l.findings) })...)
 }
 
 // Add appends a finding about the run as a whole.
@@ -101,7 +100,7 @@ func (d *Explain) OnlyIssues() {
 	}
 	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return hasNoIssues(p.Findings) })
 	d.ClusterPools = slices.DeleteFunc(slices.Clone(d.ClusterPools), func(p *pools.Pool) bool { return hasNoIssues(p.Findings) })
-	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(r *Row) bool { return hasNoIssues(r.line.findings) })
+	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(r *Line) bool { return hasNoIssues(r.findings) })
 }
 
 // Count is the number of pools of all kinds.
@@ -111,9 +110,9 @@ func (d *Explain) Count() int {
 
 // hasPoolKinds reports whether there are NodePools, and whether there are Cluster API pools.
 func (d *Explain) hasPoolKinds() (nodePools, clusterPools bool) {
-	isNodePool := func(r *Row) bool { return r.line.IsNodePool() }
+	isNodePool := func(r *Line) bool { return r.IsNodePool() }
 	return len(d.Pools) > 0 || slices.ContainsFunc(d.Rows, isNodePool),
-		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(r *Row) bool { return !isNodePool(r) })
+		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(r *Line) bool { return !isNodePool(r) })
 }
 
 // Seal sorts the findings of the run and computes the summary.
@@ -183,5 +182,5 @@ func SummaryOf(d *Explain) Summary { return d.summary }
 
 // linesInReportOrder returns Pools, ClusterPools, Clusters and Rows as one list, in the form that they share.
 func (d *Explain) linesInReportOrder() []*Line {
-	return slices.Concat(lists.Map(d.Pools, nodePoolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), RowLines(d))
+	return slices.Concat(lists.Map(d.Pools, nodePoolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), d.Rows)
 }

@@ -52,7 +52,7 @@ type Line struct {
 	stored      storedPage
 }
 
-// storedPage holds what pageText, pageValues and whyAndNext returned when a shard wrote its report.
+// storedPage holds what pageText, PageValues and WhyAndNext returned when a shard wrote its report.
 type storedPage struct {
 	text      string
 	values    []string
@@ -106,9 +106,9 @@ func (l *Line) pageText(style display.Style) string {
 	return l.stored.text
 }
 
-// pageValues returns the namespace, hashes and versions on the page of a NodePool. The HTML report replaces
+// PageValues returns the namespace, hashes and versions on the page of a NodePool. The HTML report replaces
 // them by placeholders, so that thousands of similar pages can share their text.
-func (l *Line) pageValues() []string {
+func (l *Line) PageValues() []string {
 	if l.nodePool == nil {
 		return l.stored.values
 	}

@@ -47,7 +47,7 @@ func (l *Line) MarshalJSON() ([]byte, error) {
 	out := lineJSON{
 		Candidates:  l.candidates,
 		PageText:    l.pageText(display.Style{}),
-		PageValues:  l.pageValues(),
+		PageValues:  l.PageValues(),
 		Now:         l.now,
 		SecretState: l.secretState,
 		EditPending: l.editPending,
@@ -57,7 +57,7 @@ func (l *Line) MarshalJSON() ([]byte, error) {
 		out.Obstacle = l.Obstacle.Brief
 	}
 	if l.Health != health.Healthy {
-		out.Why, out.Next = l.whyAndNext()
+		out.Why, out.Next = l.WhyAndNext()
 	}
 	for _, text := range l.storedStrings() {
 		out.Texts = append(out.Texts, *text)

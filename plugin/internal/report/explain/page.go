@@ -60,9 +60,9 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 		now:      p.Now(),
 		findings: p.Findings,
 		edits:    CauseTexts(pools.WhyOfNodePool(p)),
-		next:     health.Next(assessment),
-		wait:     health.WaitOf(assessment),
-		machines: health.MachinesOf(assessment),
+		next:     assessment.Next,
+		wait:     assessment.Wait,
+		machines: assessment.Machines,
 		nodePool: p,
 	}
 	if lacksStatusAndMachineDeployment(p) && len(p.Secrets) == 0 {
@@ -79,9 +79,9 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 		now:      p.Now(),
 		findings: p.Findings,
 		edits:    CauseTexts(p.Why),
-		next:     health.Next(assessment),
-		wait:     health.WaitOf(assessment),
-		machines: health.MachinesOf(assessment),
+		next:     assessment.Next,
+		wait:     assessment.Wait,
+		machines: assessment.Machines,
 	}
 	if hasOnlyManifest(p.Health()) {
 		page.manifest = clusterPoolManifest(p)
@@ -174,7 +174,7 @@ func (p poolPage) needForAction() string {
 		return "Nothing is overdue yet, but the pool has warning " + warnings + "."
 	case warnings != "":
 		return "The pool has warning " + warnings + "."
-	case isBusy && health.ProviderFails(p.report.Assessment):
+	case isBusy && p.report.Assessment.ProviderFails:
 		return "The provider reports an error. Before you wait, make sure that a retry can succeed."
 	case isBusy && len(p.notes()) > 0: // A note may say that the input has no times.
 		return "Before you wait, make sure that the pool is making progress."
@@ -239,7 +239,7 @@ func (p poolPage) advice(hints ...string) []string {
 }
 
 func (p poolPage) hasLastStep() bool {
-	return len(p.Advice) > 0 && health.LastStep(p.report.Assessment) != ""
+	return len(p.Advice) > 0 && p.report.Assessment.LastStep != ""
 }
 
 func (p poolPage) adviceSection() pageSection {
@@ -277,9 +277,9 @@ func paintHealth(s display.Style, h health.Health) func(string) string {
 	return s.Yellow
 }
 
-// whyAndNext condenses the page into the two cells that the Markdown table has for a pool: why it has its
+// WhyAndNext condenses the page into the two cells that the Markdown table has for a pool: why it has its
 // health, and what comes next.
-func (l *Line) whyAndNext() (why, next []string) {
+func (l *Line) WhyAndNext() (why, next []string) {
 	p, known := l.page()
 	switch {
 	case !known:

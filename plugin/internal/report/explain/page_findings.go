@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
@@ -25,7 +26,7 @@ import (
 func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSection {
 	var entries []paragraph
 	suppressed := 0
-	for _, f := range document.Pointers(l.findings) {
+	for _, f := range lists.Pointers(l.findings) {
 		telling := slices.IndexFunc(sections, func(section pageSection) bool { return !section.isEmpty() && l.tells(section.title, f) })
 		switch {
 		case f.Suppressed != nil:

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // tableText lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
@@ -54,7 +53,7 @@ type table struct {
 func (t table) findingsBesidesWorst() []*model.Finding {
 	return lists.FlatMap(t.lines, func(l *Line) []*model.Finding {
 		shown := worstFinding(l)
-		return lists.Filter(document.Pointers(l.findings), func(f *model.Finding) bool { return f != shown })
+		return lists.Filter(lists.Pointers(l.findings), func(f *model.Finding) bool { return f != shown })
 	})
 }
 

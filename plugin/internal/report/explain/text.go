@@ -91,7 +91,7 @@ const fewUnread = 2
 
 // runFindingsText returns the findings and "not evaluated" notes that belong to no pool.
 func (d *Explain) runFindingsText(style display.Style) string {
-	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
+	findings, missing := lists.Pointers(d.Result.Findings), d.Result.NotEvaluated
 	isUnread := func(n model.NotEvaluated) bool { return n.ID == "unreadable-file" }
 	unread := lists.Filter(missing, isUnread)
 	if len(unread) <= fewUnread || style.Complete {

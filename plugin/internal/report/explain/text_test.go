@@ -155,7 +155,7 @@ func TestRowsPrintAsTheirPools(t *testing.T) {
 		assert.Equal(t, whole.Text(style), rows.Text(style))
 	}
 	assert.Equal(t, whole.Pools[0].Name, rows.Rows[0].Name)
-	assert.Equal(t, whole.Pools[0].Health().Assessment.Health, rows.Rows[0].Overview.Health)
+	assert.Equal(t, whole.Pools[0].Health().Assessment.Health, rows.Rows[0].Health)
 }
 
 func TestSummaryNamesOnlyKindsThatAreThere(t *testing.T) {

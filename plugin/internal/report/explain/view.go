@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // View is a pool of any kind for the HTML and Markdown formats. Their templates cannot reach unexported
@@ -78,23 +77,17 @@ func (v View) BriefCause() string {
 	return display.WithoutMiddle(v.controllerCauseText(), cellLength)
 }
 
-// WhyAndNext returns the sentences that say why the pool has its health, and what comes next.
-func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
-
 // CauseFindings returns the findings that say no more than the pool's cause.
 func (v View) CauseFindings() []*model.Finding { return v.findingsToldBy(causeTitle) }
 
 func (v View) findingsToldBy(title string) []*model.Finding {
-	return lists.Filter(document.Pointers(v.findings), func(f *model.Finding) bool { return v.tells(title, f) })
+	return lists.Filter(lists.Pointers(v.findings), func(f *model.Finding) bool { return v.tells(title, f) })
 }
 
 // PageText returns the pool's page with its findings, without line wrapping.
 func (v View) PageText() string {
-	return v.pageText(display.Style{}) + findingsBelow(document.Pointers(v.findings), v.notEvaluated, display.Style{})
+	return v.pageText(display.Style{}) + findingsBelow(lists.Pointers(v.findings), v.notEvaluated, display.Style{})
 }
-
-// PageValues returns the names and hashes that occur in PageText.
-func (v View) PageValues() []string { return v.pageValues() }
 
 // Summary returns the sentence at the top of the pool's page.
 func (v View) Summary() string {

@@ -19,8 +19,8 @@ func everyWorld(visit func(nodepool.World)) {
 						for _, in := range []string{"", "r", "x"} {
 							for _, baseline := range []string{"", "w", "x"} {
 								visit(nodepool.World{
-									Generation: g, H: "h", D: d, C: c, V: "v", DV: dv, S: s, R: "r", Target: in, InProgress: in,
-									Rw: "w", Baseline: baseline, CompletedKey: c != "", Workload: d != "",
+									Generation: g, CurrentHash: "h", DeployedHash: d, CompletedHash: c, RequestedVersion: "v", DeployedVersion: dv, CompletedVersion: s, RolloutHash: "r", Target: in, InProgress: in,
+									RequestedConfigHash: "w", Baseline: baseline, CompletedKey: c != "", Workload: d != "",
 								})
 							}
 						}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
@@ -88,7 +89,7 @@ func htmlFuncs(style display.Style) template.FuncMap {
 		"stateText":  explain.StateText,
 
 		// Findings and "not evaluated" notes
-		"entries": func(list []model.Finding) []document.Entry { return document.Entries(document.Pointers(list), style) },
+		"entries": func(list []model.Finding) []document.Entry { return document.Entries(lists.Pointers(list), style) },
 		"notes":   func(list []model.NotEvaluated) []document.Note { return document.Notes(list, style) },
 		"first":   firstNotes,
 		"named":   func(p document.Places) string { return p.String() + ": " + strings.Join(p.Named(style.Limit), "; ") },

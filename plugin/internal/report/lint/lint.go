@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
@@ -83,13 +82,13 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 		Modules []Module        `json:"modules"`
 		Planned *planned.Answer `json:"planned,omitempty"`
 		document.Tail
-	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
+	}{d.Head(), document.NonNil(d.Modules), d.Planned, d.Tail()})
 }
 
 // Verdict says whether the run passes, which rules fail it, and what it could not examine.
 func Verdict(d *Lint) string {
-	details := display.JoinNonEmpty("; ", document.FailingRulesText(&d.Base), coverage.Of(d).Caveat())
-	return display.JoinNonEmpty(": ", document.OutcomeText(&d.Base), details)
+	details := display.JoinNonEmpty("; ", d.FailingRulesText(), d.Coverage.Caveat())
+	return display.JoinNonEmpty(": ", d.OutcomeText(), details)
 }
 
 // Text returns the verdict, a table of the modules if there are several, and the findings.

@@ -127,7 +127,7 @@ func (j *Joined) Join() (complete bool, err error) {
 	}
 
 	for _, row := range sortedRows(j.shards) {
-		j.Rows = append(j.Rows, explain.RowOf(row.line))
+		j.Rows = append(j.Rows, row.line)
 		j.shardOfRow = append(j.shardOfRow, row.shard)
 	}
 	j.Result.Findings = Agreed(lists.Map(j.shards, func(s shardReport) []model.Finding { return s.runFindings }))

@@ -33,7 +33,7 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	head, rest, _ := strings.Cut(frame.String(), `"items": []`)
 	between, tail, _ := strings.Cut(rest, `"pools": []`)
 
-	nodePoolCount := slices.IndexFunc(j.Rows, func(r *explain.Row) bool { return r.Kind != document.NodePoolKind })
+	nodePoolCount := slices.IndexFunc(j.Rows, func(r *explain.Line) bool { return r.Kind != document.NodePoolKind })
 	if nodePoolCount < 0 {
 		nodePoolCount = len(j.Rows)
 	}

@@ -144,12 +144,12 @@ func (m *Merged) Seal() {
 		return isDuplicate
 	})
 	m.Result = model.Result{Findings: out, NotEvaluated: model.JoinNotEvaluated(m.Result.NotEvaluated)}
-	document.Recount(&m.Base)
+	m.Recount()
 }
 
 // Text returns the answers about Secrets, the findings and the notes as text.
 func (m *Merged) Text(style display.Style) string {
-	findings := document.BaseText(&m.Base, style)
+	findings := m.FindingsText(style)
 	if len(m.secrets) == 0 {
 		return findings
 	}
@@ -177,6 +177,6 @@ func (m *Merged) MarshalJSON() ([]byte, error) {
 		Sources []Source                `json:"sources"`
 		Secrets []secretstate.Judgement `json:"secrets,omitempty"`
 		document.Tail
-	}{document.HeadOf(&m.Base), document.NonNil(m.Sources), m.secrets, document.TailOf(&m.Base)})
+	}{m.Head(), document.NonNil(m.Sources), m.secrets, m.Tail()})
 	return b.Bytes(), err
 }

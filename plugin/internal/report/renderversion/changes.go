@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
@@ -114,7 +113,7 @@ func (s changeSection) writeTitle(p *display.Page) {
 // maxShown bounds how many changes of one document a page shows; JSON has all.
 const maxShown = 20
 
-func isInHiddenEmbeddedFile(c rendering.Change) bool { return mask.HidesDocument(c) }
+func isInHiddenEmbeddedFile(c rendering.Change) bool { return c.HidesDocument }
 
 func hasHiddenValue(c rendering.Change) bool { return c.Secret && !isInHiddenEmbeddedFile(c) }
 

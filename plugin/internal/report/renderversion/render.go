@@ -77,12 +77,12 @@ func (r *Render) MarshalJSON() ([]byte, error) {
 		Machines    string              `json:"machines"`
 		document.Tail
 	}{
-		document.HeadOf(&r.Base), r.Verdict,
+		r.Head(), r.Verdict,
 		VersionPair{r.BaseVersion, r.HeadVersion},
 		r.SemanticVersion,
 		fingerprintPair{r.BaseFingerprint, r.HeadFingerprint},
 		r.Objects, document.NonNil(r.Changes),
-		r.machineEffectText(), document.TailOf(&r.Base),
+		r.machineEffectText(), r.Tail(),
 	})
 }
 
@@ -135,12 +135,12 @@ func (r *Render) versionLines(style display.Style) []string {
 
 // Verdict says whether the run passes, what the comparison found, and what it could not examine.
 func Verdict(r *Render) string {
-	found, caveat := cmp.Or(verdictTexts[r.Verdict], string(r.Verdict)), coverage.Of(r).Caveat()
-	isOKButFails := r.Verdict == rendering.OK && coverage.PolicyOf(r).Decide(r.Findings(), r.NotEvaluated()).Status != coverage.Passed
-	if isOKButFails || coverage.Of(r).ExaminedNothing(coverage.RenderVersions) {
-		found = document.FailingRulesText(&r.Base)
+	found, caveat := cmp.Or(verdictTexts[r.Verdict], string(r.Verdict)), r.Coverage.Caveat()
+	isOKButFails := r.Verdict == rendering.OK && r.Policy().Decide(r.Findings(), r.NotEvaluated()).Status != coverage.Passed
+	if isOKButFails || r.Coverage.ExaminedNothing(coverage.RenderVersions) {
+		found = r.FailingRulesText()
 	}
-	return display.JoinNonEmpty(": ", document.OutcomeText(&r.Base), display.JoinNonEmpty("; ", found, caveat))
+	return display.JoinNonEmpty(": ", r.OutcomeText(), display.JoinNonEmpty("; ", found, caveat))
 }
 
 // verdictTexts word the verdicts, whose JSON values are ids.

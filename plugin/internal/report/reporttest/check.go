@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
@@ -35,10 +36,10 @@ func Blocked() *check.Check {
 		{Path: "spec.template.spec.type", From: "cx23", To: "cx33", Position: model.Position{File: "values.yaml", Line: 3, Column: 7}},
 	}
 	gpu.New = true
-	const release = "spec.release.image 4.19.1 -> 4.19.2"
+	const release, taints = "spec.release.image 4.19.1 -> 4.19.2", "spec.taints changes, which does not roll nodes"
 	workers := predict.Change{
 		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: rollout.Replace, Machines: new(2),
-		Cause: release, Reasons: []string{release, "spec.taints changes, which does not roll nodes"},
+		Cause: release, Reasons: []string{release, taints}, Effects: []wording.Effect{{Text: release, IsCause: true}, {Text: taints}},
 	}
 
 	d := check.New("", nil, model.Result{})

@@ -132,11 +132,11 @@ func bootstrapConfig(kind string) Resource {
 // PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return append([]Resource{}, hyperShiftPoolResources...) }
 
-// CAPIPoolResources returns Clusters, MachinePools and control planes.
-func CAPIPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
+// ClusterPoolResources returns Clusters, MachinePools and control planes.
+func ClusterPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
 
-// CAPIClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
-func CAPIClusterNames() []Resource {
+// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func ClusterNames() []Resource {
 	return readableIfInstalled(slices.Concat(hyperShiftPoolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
 }
 

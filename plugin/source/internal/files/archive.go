@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -92,8 +93,8 @@ func (r *Reader) readerAt(in stream) (io.ReaderAt, int64, error) {
 		}
 	}
 	limit := r.Limits.DocumentBytes
-	data, err := io.ReadAll(io.LimitReader(in, limit+1))
-	if err == nil && int64(len(data)) > limit {
+	data, err := inputfile.ReadAtMost(in, limit)
+	if errors.Is(err, inputfile.TooLongError(limit)) {
 		err = tree.LimitError("a piped or nested zip archive has " + input.TooLong(limit).Error())
 	}
 	return bytes.NewReader(data), int64(len(data)), err

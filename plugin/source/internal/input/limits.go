@@ -46,7 +46,7 @@ func WithDefaults(l Limits) Limits {
 		DocumentBytes: cmp.Or(l.DocumentBytes, 256<<20),
 		ParseBytes:    cmp.Or(l.ParseBytes, 32<<20),
 		Documents:     cmp.Or(l.Documents, 4_000_000),
-		Bounds:        cmp.Or(l.Bounds, *tree.DefaultBounds),
+		Bounds:        cmp.Or(l.Bounds, tree.DefaultBounds),
 		ArchiveRatio:  cmp.Or(l.ArchiveRatio, 200),
 		ArchiveFloor:  cmp.Or(l.ArchiveFloor, 64<<20),
 		ArchiveLevels: cmp.Or(l.ArchiveLevels, 2),

@@ -17,7 +17,7 @@ func noteFinalNewline(prep *tree.Preparer, root *yaml.Node, text []byte) {
 	}
 	var ended yaml.Node
 	if err := yaml.Unmarshal(append(slices.Clip(text), '\n'), &ended); err == nil {
-		tree.SetKubectlText(prep, last, lastNode(&ended).Value)
+		prep.SetKubectlText(last, lastNode(&ended).Value)
 	}
 }
 

@@ -12,45 +12,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// observeAwaitedControlPlane handles a provider's error that an update of the control plane explains:
+// errorExcuse says whether an update of the control plane explains a provider's error:
 //
 //	09:00  One commit raises the version of an EKS control plane and its node group.
 //	09:01  EKS refuses to upgrade the node group, and the provider reports that as an error.
 //	09:40  The control plane is done, and the provider's next attempt succeeds.
 //
 // The clouds have several messages for that refusal, so only the conditions' times decide.
+type errorExcuse int
+
+const (
+	notExcused             errorExcuse = iota
+	controlPlaneIsUpdating             // from 09:01 to 09:40
+	providerWillRetry                  // after 09:40, for the usual time of the provider's next attempt
+)
+
+// observeAwaitedControlPlane handles a provider's error that has such an excuse.
 func observeAwaitedControlPlane(in *Input, unmet Unmet) (_ observation, isAwaited bool) {
-	controlPlane := in.Tree.ControlPlane
-	isNewCluster := in.Tree.Cluster.Condition("ControlPlaneInitialized").False()
-	if in.Tree.Infrastructure == nil || isNewCluster {
+	if in.Tree.Infrastructure == nil {
 		return observation{}, false
 	}
-	update := controlPlane.Condition(provider.AwaitedControlPlaneCondition(in.Tree.Infrastructure.Kind))
+	update := in.Tree.ControlPlane.Condition(provider.AwaitedControlPlaneCondition(in.Tree.Infrastructure.Kind))
+	limit := in.Clock.EffectiveLimit(limits.AwaitedControlPlane.Duration())
+
+	unmet.ReportAs, unmet.PoolEffect, unmet.explainsPoolStatus = Blocking, ProvesPendingWork, true
+	switch excuseByUpdate(in, update, limit) {
+	case controlPlaneIsUpdating:
+		unmet.SpecialCase = AwaitsControlPlaneUpgrade
+		return observation{unmet: unmet, limit: afterStart(update.Changed, limit), explain: withPoolCauses}, true
+	case providerWillRetry:
+		unmet.SpecialCase = ProviderFailure
+		return observation{unmet: unmet, limit: noLimit}, true
+	default:
+		return observation{}, false
+	}
+}
+
+// excuseByUpdate compares the provider's first error with the condition that tracks the control plane's update.
+func excuseByUpdate(in *Input, update tree.Condition, limit time.Duration) errorExcuse {
+	controlPlane := in.Tree.ControlPlane
+	isNewCluster := in.Tree.Cluster.Condition("ControlPlaneInitialized").False()
 	keepsFailing := func(c tree.Condition) bool {
 		return conditions.IsFailure(c) && in.HasLasted(c, limits.InfrastructureFault) && !isErrorOfUpdate(in, controlPlane, c)
 	}
-	if !update.HasTime() || conditions.IsFailure(update) || slices.ContainsFunc(controlPlane.AbnormalConditions(), keepsFailing) {
-		return observation{}, false
+	if isNewCluster || !update.HasTime() || conditions.IsFailure(update) || slices.ContainsFunc(controlPlane.AbnormalConditions(), keepsFailing) {
+		return notExcused
 	}
 
 	failsSince, _ := firstProviderError(in)
-	limit := in.Clock.EffectiveLimit(limits.AwaitedControlPlane.Duration())
 	if update.Changed.Sub(failsSince) >= limit { // One update after the other must not excuse an error for ever.
-		return observation{}, false
+		return notExcused
 	}
 
-	unmet.ReportAs, unmet.PoolEffect, unmet.explainsPoolStatus = Blocking, ProvesPendingWork, true
 	if conditions.IsAbnormal(update) {
 		// An upgrade by several minor versions renews the condition, so it began with the edit.
 		began := tree.Earliest(update.Changed, controlPlane.EditedAt())
 		wasOverdueBefore := began.Sub(failsSince) >= in.Clock.EffectiveLimit(limits.InfrastructureFault.Duration())
-		unmet.SpecialCase = AwaitsControlPlaneUpgrade
-		return observation{unmet: unmet, limit: afterStart(update.Changed, limit), explain: withPoolCauses}, !wasOverdueBefore
+		if wasOverdueBefore {
+			return notExcused
+		}
+		return controlPlaneIsUpdating
 	}
-
-	// The update has ended, and the provider gets the usual time for its next attempt.
-	unmet.SpecialCase = ProviderFailure
-	return observation{unmet: unmet, limit: noLimit}, failsSince.Before(update.Changed) && !in.HasLasted(update, limits.InfrastructureFault)
+	if failsSince.Before(update.Changed) && !in.HasLasted(update, limits.InfrastructureFault) {
+		return providerWillRetry
+	}
+	return notExcused
 }
 
 // isErrorOfUpdate reports whether a control plane's error began during an update that is still running, or has just

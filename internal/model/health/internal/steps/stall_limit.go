@@ -57,11 +57,6 @@ func stallLimitOf(in *Input, earlier UnmetList) stallLimit {
 	return stallLimit{duration: limits.InvisibleProgress.Duration(), startIsKnown: scaledByClusterAPI && in.Tree.Pool.ObservedGeneration() > 0}
 }
 
-// WorkStartIsKnown reports whether the input shows when the pool's work began, so that it can stall.
-func WorkStartIsKnown(in *Input, r Result) bool {
-	return stallLimitOf(in, r.OverdueOrBlocking).startIsKnown
-}
-
 // datedConditions sums up the abnormal conditions of a pool and its Machines that have a lastTransitionTime.
 type datedConditions struct {
 	showProblem     bool // such as NodeHealthy=False

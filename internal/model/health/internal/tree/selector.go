@@ -29,12 +29,12 @@ func (t *Tree) LacksHealthCheck(m *Object) bool {
 }
 
 // Labels returns metadata.labels.
-func (o *Object) Labels() labels.Set { return stringMap(o.Find("metadata", "labels")) }
+func (o *Object) Labels() labels.Set { return o.Find("metadata", "labels").TextMap() }
 
 // Selector reads spec.selector.
 func (o *Object) Selector() (labels.Selector, error) {
 	v := o.Find("spec", "selector")
-	selector := metav1.LabelSelector{MatchLabels: stringMap(v.Find("matchLabels"))}
+	selector := metav1.LabelSelector{MatchLabels: v.Find("matchLabels").TextMap()}
 
 	for _, e := range v.Find("matchExpressions").Items() {
 		selector.MatchExpressions = append(selector.MatchExpressions, metav1.LabelSelectorRequirement{
@@ -44,12 +44,4 @@ func (o *Object) Selector() (labels.Selector, error) {
 		})
 	}
 	return metav1.LabelSelectorAsSelector(&selector)
-}
-
-func stringMap(v model.Value) map[string]string {
-	out := map[string]string{}
-	for key, value := range v.Fields() {
-		out[key] = value.Text()
-	}
-	return out
 }

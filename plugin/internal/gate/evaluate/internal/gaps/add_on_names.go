@@ -61,7 +61,7 @@ func (n neededObjects) mayChangeWith(addOn *target.Unit) bool {
 		return n.includes(link) || link.Name == render.ComputedName && len(n.undelivered[link.Kind]) > 0
 	}
 	return slices.ContainsFunc(addOn.Gaps, func(gap render.Gap) bool {
-		return render.IsUntracedAddOn(gap) && !addOn.OtherSide.HasEqualGap(gap) && slices.ContainsFunc(gap.Listed, mayBeNeeded)
+		return gap.IsUntracedAddOn() && !addOn.OtherSide.HasEqualGap(gap) && slices.ContainsFunc(gap.Listed, mayBeNeeded)
 	})
 }
 
@@ -118,7 +118,7 @@ func findDeliveries(units []*target.Unit) deliveries {
 	found := deliveries{}
 	for _, u := range target.DeliveredUnits(units) {
 		isApplied := !u.NotApplied && u.Kind != string(discover.Chart)
-		if !isApplied || slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn) {
+		if !isApplied || slices.ContainsFunc(u.Gaps, render.Gap.IsUntracedAddOn) {
 			continue
 		}
 		for _, o := range u.Objects {

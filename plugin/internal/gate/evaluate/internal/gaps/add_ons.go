@@ -16,7 +16,7 @@ import (
 // unmarked stand-ins for hidden values, so the caller must render them again before the evaluation. Whatever then
 // fails the gate has the same findings and digests as if no add-on had been left untraced.
 func AddOnsToTrace(change *pipeline.Change, classEdits []ClassEdit, machineKinds []kinds.Link) []*render.Unit {
-	addOns := lists.Filter(change.Units.HeadAndBase(), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.IsUntracedAddOn) })
+	addOns := lists.Filter(change.Units.HeadAndBase(), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.Gap.IsUntracedAddOn) })
 	if len(addOns) == 0 {
 		return nil
 	}

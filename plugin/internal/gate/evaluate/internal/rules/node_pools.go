@@ -41,7 +41,7 @@ func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model
 	// applies gets it back (AsRead), or it would get advice about applying it.
 	written := model.MapObjects(mgmt.Written, func(o *model.Object) *model.Object {
 		if isArchived(mgmt, o) {
-			return model.AsRead(o)
+			return o.AsRead()
 		}
 		return o
 	})
@@ -60,5 +60,5 @@ func isArchived(mgmt management.Cluster, o *model.Object) bool {
 	outcome := mgmt.Scope.Outcome(o.Reference())
 	isUnchanged := outcome != nil && !outcome.Changes()
 	isAppliedByController := o.Origin.Unit != ""
-	return isUnchanged && !isAppliedByController && model.IsExport(o)
+	return isUnchanged && !isAppliedByController && o.IsExport()
 }

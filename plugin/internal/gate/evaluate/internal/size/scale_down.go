@@ -52,9 +52,7 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	warning.Position = change.holder.At(change.field)
 	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position, HowToKeep: howToKeep}
 	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
-	if onlyLarge {
-		poolspec.MarkOnlyLarge(&scaleDown)
-	}
+	scaleDown.OnlyLarge = onlyLarge
 	if former := formerScaleDown(r, before, after); !former.Reported || former.To != change.newSize {
 		scaleDown.Former = &former
 	}

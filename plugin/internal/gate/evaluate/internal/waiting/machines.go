@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -130,7 +129,7 @@ func (c machineCounter) unsuppressed(pools []countedPool) []countedPool {
 		return pools
 	}
 	atEachPool := lists.Map(pools, func(p countedPool) *model.Finding {
-		excess := &model.Finding{Rule: ruleid.TooMany, Severity: model.Error}
+		excess := &model.Finding{Rule: gate.TooManyID, Severity: model.Error}
 		name, _ := approval.ObjectOfSubject(p.Subject)
 		if o, found := c.subjects.find(c.subjects.head, name, p.Target); found {
 			excess.Object, excess.Position = o.Ref(), o.At(o.Value)

@@ -10,8 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
@@ -19,33 +17,8 @@ import (
 // may append the anchor, as in FileURL("docs/ci.md") + "#hypershift".
 var printedLink = regexp.MustCompile(`(?:[ "(]docs|/blob/main/docs|MANUAL)/((?:guides/|tutorials/|rules/)?[\w-]+\.md)(?:(?:"\) ?\+ ?")?#([\w-]+))?`)
 
-// A binary can link to the manual on main, so a page that it names must stay for good.
 func TestPrintedLinksResolve(t *testing.T) {
-	// The work tree stands for the next release. Go's cache would not notice that HEAD has moved.
-	t.Run(project.Development, func(t *testing.T) { assertSourceLinksResolve(t, "--untracked") })
-
-	for _, build := range project.Releases {
-		t.Run(build.Version, func(t *testing.T) {
-			if exec.Command("git", "cat-file", "-e", build.Commit).Run() != nil {
-				realtest.Skip(t, "history", "the clone lacks "+build.Commit+": run git fetch --unshallow")
-			}
-
-			// Reports make the link to a rule's page from its id.
-			rulePages := strings.Fields(gitOutput(t, "ls-tree", "-r", "--name-only", build.Commit, "docs/rules"))
-			require.NotEmpty(t, rulePages)
-			for _, page := range rulePages {
-				assert.FileExists(t, filepath.Join(top, page))
-			}
-
-			assertSourceLinksResolve(t, build.Commit)
-		})
-	}
-}
-
-// assertSourceLinksResolve reads the source of a commit, or with --untracked that of the work tree.
-func assertSourceLinksResolve(t *testing.T, revision string) {
-	t.Helper()
-	source := gitOutput(t, "grep", "-hIF", "-e", ".md", revision, "--",
+	source := gitOutput(t, "grep", "-hIF", "-e", ".md", "--untracked", "--",
 		"checks", "gitops", "internal", "plugin", ":!*_test.go", ":!*/testdata/*", ":!*/e2e/*")
 	for line := range strings.Lines(source) {
 		if !strings.HasPrefix(strings.TrimSpace(line), "//") {
