@@ -42,7 +42,7 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 func postponedTokens(p *nodepool.Pool) []*nodepool.Secret {
 	var out []*nodepool.Secret
 	for _, s := range p.Secrets {
-		if !s.HasExpiry || isMaintainedByOperator(p, s) { // Marked means that it has an expiry annotation.
+		if !s.HasExpiry || isMaintainedByOperator(p, s) {
 			continue
 		}
 		if s.Expires.IsZero() || s.Created.IsZero() {
