@@ -1,11 +1,14 @@
 package target
 
 import (
+	"cmp"
+	"path"
 	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -51,6 +54,46 @@ func (c *Comparison) findSuccessors() {
 			return namesakes
 		})
 	}
+}
+
+// findReplacements marks the definitions that may only look new, because a saved copy has taken their place:
+//
+//	hub/flux.yaml       FluxInstance flux   synced clusters/blue, and syncs clusters/green after the change
+//	archive/flux.yaml   FluxInstance flux   syncs clusters/blue, so that cluster seems to be unchanged
+func (c *Comparison) findReplacements() {
+	isAppliedByHand := func(u *Unit) bool { return u.Root() == u && u.ParentUnit != nil && !u.Undelivered }
+	namesakes := map[render.ID][]*Unit{}
+	for _, head := range lists.Filter(c.Head, isAppliedByHand) {
+		namesakes[head.ID] = append(namesakes[head.ID], head)
+	}
+	for _, head := range c.Head {
+		head.MayReplaceCopy = leavesPathOfCopy(head)
+	}
+	for _, base := range lists.Filter(c.Base, isAppliedByHand) {
+		isInSameFile := func(head *Unit) bool {
+			return head != nil && head.ParentUnit != nil && head.ParentUnit.ID == base.ParentUnit.ID
+		}
+		isCopy := func(head *Unit) bool { return manifest.Equal(head.Definition.Object, base.Definition.Object) }
+		if isInSameFile(base.OtherSide) || !slices.ContainsFunc(namesakes[base.ID], isCopy) {
+			continue
+		}
+		for _, head := range namesakes[base.ID] {
+			if head.OtherSide == nil && isInSameFile(head) && head.Destination == base.Destination && !isCopy(head) {
+				head.MayReplaceCopy = true
+			}
+		}
+	}
+}
+
+// leavesPathOfCopy reports whether a FluxInstance that applies itself gets another path. A copy that keeps the old
+// path seems to apply it, along with all that the old path has.
+func leavesPathOfCopy(head *Unit) bool {
+	root := head.Root()
+	if head.Kind != manifest.FluxInstance.Kind || root == nil || root == head || root.ID != head.ID || root.OtherSide == nil {
+		return false
+	}
+	pathOf := func(u *Unit) string { return path.Join("/", u.Definition.Find("spec", "sync", "path").Text()) }
+	return pathOf(head) != pathOf(cmp.Or(head.OtherSide, root)) && pathOf(head) != pathOf(root)
 }
 
 // folderNames has the names of some objects of one revision, by the folder of their target.

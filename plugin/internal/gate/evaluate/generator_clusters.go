@@ -27,33 +27,42 @@ import (
 
 // poolSet is an ApplicationSet of the base that may deliver pools, and that the change keeps.
 type poolSet struct {
-	unit *target.Unit
+	// unit is from the base, unless that is a cluster or a dump. next is from the head.
+	unit, next *target.Unit
 	// hasDecisionGenerator is for a Cluster Decision Resource generator, and hasClusterGenerator for a Cluster generator.
 	hasDecisionGenerator, hasClusterGenerator bool
 }
 
 func findPoolSets(change *pipeline.Change) (sets []poolSet) {
-	if change.BaseIsPlain() {
-		return nil
+	units := change.Units.Base
+	if change.BaseIsPlain() { // A cluster or dump does not show what a set delivers, so those of the input stand in.
+		units = change.Units.Head
 	}
-	for _, u := range change.Units.Base {
-		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && u.InBothRevisions()
+	for _, u := range units {
+		next := u
+		if !change.BaseIsPlain() {
+			next = u.HeadVersion()
+		}
+		isKeptSet := u.Kind == manifest.ApplicationSet.Kind && u.IsControllerManaged() && next != nil
 		if isKeptSet && !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.OwnsMachines) {
-			sets = append(sets, newPoolSet(u))
+			sets = append(sets, newPoolSet(u, next))
 		}
 	}
 	return sets
 }
 
-func newPoolSet(u *target.Unit) poolSet {
+func newPoolSet(u, next *target.Unit) poolSet {
 	has := func(generator string) bool { return len(argocd.Generators(u.Definition.Find("spec"), generator)) > 0 }
-	return poolSet{unit: u, hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters")}
+	return poolSet{
+		unit: u, next: next,
+		hasDecisionGenerator: has("clusterDecisionResource"), hasClusterGenerator: has("clusters"),
+	}
 }
 
 // title names the set in a message. It includes the file, since several management clusters may have a set of this
 // name.
 func (s poolSet) title() string {
-	return s.unit.String() + " (" + s.unit.HeadVersion().Position().File + ")"
+	return s.unit.String() + " (" + s.next.Position().File + ")"
 }
 
 func (s poolSet) usesClusters() bool { return s.hasDecisionGenerator || s.hasClusterGenerator }
@@ -68,10 +77,13 @@ func skippedSelectionKinds(change *pipeline.Change) []model.GroupKind {
 
 // clusterSelectionHazard says how a change may take clusters from one of the sets, or returns "".
 func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
-	if c.action == kept {
+	baseIsPlain := len(sets) > 0 && sets[0].unit == sets[0].next
+	if c.action == kept || c.mayEqualStored() || c.mayBeMissingFromBase(baseIsPlain) {
 		return ""
 	}
-	endangered := lists.Filter(sets, func(set poolSet) bool { return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) })
+	endangered := lists.Filter(sets, func(set poolSet) bool {
+		return set.mayRead(cmp.Or(c.old, c.new)) && set.isEndangeredBy(c) || set.isEndangeredByWrapper(c)
+	})
 	if len(endangered) == 0 {
 		return ""
 	}
@@ -79,9 +91,21 @@ func clusterSelectionHazard(c *objectChange, sets []poolSet) string {
 		" may depend on this object, so the change may edit or delete them, and any pools in them"
 }
 
+func (s poolSet) mayLosePools() bool {
+	return !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.next)
+}
+
+// isEndangeredByWrapper judges the change of a Policy or the like. What it adds may overwrite an object that exists.
+func (s poolSet) isEndangeredByWrapper(c *objectChange) bool {
+	if !manifest.IsWrapper(c.object().GroupKind()) || c.base == clusterBase { // A stored one has defaults, and so may only look edited.
+		return false
+	}
+	return s.mayLosePools() && !slices.Equal(s.inputsInWrapper(c.old), s.inputsInWrapper(c.new))
+}
+
 // isEndangeredBy judges the change of an object that the set may read.
 func (s poolSet) isEndangeredBy(c *objectChange) bool {
-	mayLosePools := !apply.PreservesResources(s.unit) || !apply.PreservesResources(s.unit.HeadVersion())
+	mayLosePools := s.mayLosePools()
 	switch {
 	case c.action == created: // The cluster may exist already, and a taint makes Placements drop it.
 		return mayLosePools && c.new.GroupKind() == kinds.ManagedCluster && len(c.new.Find("spec", "taints").Items()) > 0
@@ -105,7 +129,8 @@ func (s poolSet) isEndangeredBy(c *objectChange) bool {
 func editedSelectionLabels(c *objectChange) []string {
 	return lists.FilterMap(c.fields, func(f field) (string, bool) {
 		key, isLabel := f.labelKey()
-		return key, isLabel && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
+		isFilledInByHub := c.base == clusterBase && f.new.Text() == "auto-detect"
+		return key, isLabel && !isFilledInByHub && kinds.SelectsClusters(c.old.GroupKind()) && key != "helm.sh/chart" && key != wellknown.AppVersionLabel
 	})
 }
 
