@@ -25,6 +25,8 @@ func ParseStrict(s string) (Version, error) {
 	return newVersion(s, rest, parsed, err)
 }
 
+var paddedNumber = regexp.MustCompile(`\b0+([0-9])`)
+
 // ParseTolerant parses a version as Cluster API does for a status. It accepts surrounding spaces, a
 // missing "v" and leading zeros. A version without pre-release and build may also lack its minor or patch.
 func ParseTolerant(s string) (Version, error) {
@@ -34,6 +36,9 @@ func ParseTolerant(s string) (Version, error) {
 		return Version{}, errors.New("a shortened version cannot have a pre-release or build part")
 	}
 	parsed, err := semver.ParseTolerant(s)
+	if err != nil { // Leading zeros are allowed, so they are not the mistake.
+		rest = paddedNumber.ReplaceAllString(rest, "$1")
+	}
 	return newVersion(s, rest+strings.Repeat(".0", omitted), parsed, err)
 }
 

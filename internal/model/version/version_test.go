@@ -88,6 +88,11 @@ func read(t *testing.T, s string) version.Version {
 	return v
 }
 
+func TestTolerantErrorDoesNotBlameLeadingZeros(t *testing.T) {
+	_, err := version.ParseTolerant("v01.2.x")
+	require.ErrorContains(t, err, "not a semantic version")
+}
+
 // hashicorp/go-version puts these the other way round.
 func TestShorterPreReleaseIsLower(t *testing.T) {
 	assert.Equal(t, lt, version.Compare(read(t, "v1.31.0-rc"), read(t, "v1.31.0-rc.x"), version.IgnoreBuild))
