@@ -1,8 +1,6 @@
 package machinepool
 
 import (
-	"slices"
-
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -67,9 +65,6 @@ func certainlyDependsOn(view *flow.View, taint flow.Taint, input string) bool {
 func countMayDependOn(view *flow.View, resource *flow.Node, input string) bool {
 	return mayDependOn(view, resource.Presence(), input)
 }
-
-// refersTo reports whether a resource refers to another, directly or indirectly.
-func refersTo(resource, other *flow.Node) bool { return slices.Contains(resource.Behind(), other) }
 
 // valueWithDefaults returns the value of an argument if users leave the module's own variables at their
 // defaults. It may be unknown.

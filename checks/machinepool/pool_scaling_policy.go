@@ -47,7 +47,7 @@ func (in *Input) mayBeScaled(group *flow.Node) bool {
 		if n.Targets(group) != flow.No {
 			return true
 		}
-		if n.Managed() && !isKnownType(n) && refersTo(n, group) { // An unknown type refers to the group.
+		if n.Managed() && !isKnownType(n) && n.DependsOn(group) { // An unknown type refers to the group.
 			return true
 		}
 	}

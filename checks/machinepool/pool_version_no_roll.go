@@ -63,7 +63,7 @@ func (in *Input) noteExternalUpgraders(pool *flow.Node, out *model.Sink) (noted 
 		if isKnownType(n) || !mayDependOn(view, n.Argument(anyArgument), contract.Version) {
 			continue
 		}
-		if refersTo(n, pool) {
+		if n.DependsOn(pool) {
 			out.Skip(unknownTypeNote(n))
 			noted = true
 		}

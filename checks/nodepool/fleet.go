@@ -3,6 +3,7 @@ package nodepool
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Fleet finds the objects that belong to each NodePool of a snapshot. Pools are linked on demand, and
@@ -19,11 +20,7 @@ func NewFleet(s *model.Snapshot, params Parameters) *Fleet {
 
 // Pools links every NodePool, sorted by namespace and name.
 func (f *Fleet) Pools() []*Pool {
-	var out []*Pool
-	for _, o := range f.snapshot.List(NodePoolKind, "") {
-		out = append(out, f.Pool(o))
-	}
-	return out
+	return lists.Map(f.snapshot.List(NodePoolKind, ""), f.Pool)
 }
 
 // Claims reports whether an object is the workload of a NodePool.

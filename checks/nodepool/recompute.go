@@ -30,7 +30,7 @@ func computeRolloutHash(p *Pool) (Fact, bool) {
 	if err != nil {
 		return Fact{}, false
 	}
-	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline, nil)
+	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline)
 
 	// Apply them to the payload of the present spec.
 	requested, found := p.findRequestedPayload(formulas, completedInputs, completed)

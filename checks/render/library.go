@@ -28,6 +28,7 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 			lists.JoinAtMost(unchecked, maxNamedStrings))
 	}
 	got := c.Head.Digests.Fingerprint
+	// Only dropped documents can still be incomplete. They alone do not fail the test.
 	if unchecked := c.entryNames(Entry.isIncompleteScript); len(unchecked) > 0 {
 		got += " (it misses some edits of " + lists.JoinAtMost(unchecked, maxNamedStrings) + ": give each secret there the same dummy value in all bundles)"
 	}

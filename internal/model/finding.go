@@ -76,8 +76,6 @@ type Finding struct {
 	// NoWorseThanBase is true if the rule has measured the fault in the base too, and it has not grown. The
 	// messages cannot show that for a pool that moves from five minor versions behind to four.
 	NoWorseThanBase bool `json:"-"`
-	// Cause is the part of Message that gives the cause of a rollout.
-	Cause string `json:"-"`
 	// Statement, if set, replaces Message in a report that shows the cause elsewhere.
 	Statement string `json:"-"`
 	// RepeatedNote is the Because of the "not evaluated" note that Message repeats, if there is one. A

@@ -35,7 +35,7 @@ func Documents(ctx context.Context, o Options) ([]Document, error) {
 // ParseDocuments parses a text in memory, such as one embedded in another document. The name appears in
 // positions and in errors, which are of type *Error.
 func ParseDocuments(name string, text []byte) ([]Document, error) {
-	trees, err := yamlscan.Parse(name, text, Limits{})
+	trees, err := yamlscan.Parse(name, text)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ func isManifestConfigMap(o *model.Object) bool {
 func (c *collector) addEmbeddedManifests(o *model.Object) {
 	for key, v := range o.Get("data").Fields() {
 		name := c.origin.File + ":" + key
-		trees, err := yamlscan.Parse(name, []byte(v.Text()), Limits{})
+		trees, err := yamlscan.Parse(name, []byte(v.Text()))
 		if err != nil {
 			c.err = cmp.Or(c.err, err)
 			continue

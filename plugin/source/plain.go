@@ -89,7 +89,6 @@ func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, erro
 				Position: e.Position,
 				Message:  e.Problem,
 				How:      cmp.Or(e.How, "repair the file, or leave it out with --ignore if it affects no machines"),
-				Idle:     e.Idle, // true for a file that nothing applies to a cluster
 			})
 		},
 	}

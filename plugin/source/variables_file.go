@@ -23,7 +23,7 @@ func (v *Variables) Read(name string, data []byte) error {
 
 	// The line readers split at LF only, and would take a file with CR line ends for one line.
 	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
-	docs, err := yamlscan.Parse(name, data, Limits{})
+	docs, err := yamlscan.Parse(name, data)
 	if err == nil && len(docs) > 0 && docs[0].IsMap() { // It is a YAML map.
 		return v.readManifests(name, docs)
 	}

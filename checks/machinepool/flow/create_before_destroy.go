@@ -11,7 +11,7 @@ func (v *View) CreatesFirst(n *Node) (first bool, inheritedFrom *Node) {
 		return true, nil
 	}
 	for _, other := range v.nodes {
-		if other.createsFirst() && other.dependsOn(n) {
+		if other.createsFirst() && other.DependsOn(n) {
 			return true, other
 		}
 	}
@@ -26,6 +26,7 @@ func (n *Node) createsFirst() bool {
 	return textOf(n.instance.fixedInputsScope.Value(x, nil)) == "true"
 }
 
-func (n *Node) dependsOn(target *Node) bool {
+// DependsOn reports whether a resource refers to another, directly or indirectly.
+func (n *Node) DependsOn(target *Node) bool {
 	return slices.Contains(n.Behind(), target)
 }

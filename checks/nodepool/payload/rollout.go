@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Calibrate finds out how a NodePool's HyperShift operator computes its rollout hash. Newer operators roll
@@ -12,21 +13,12 @@ import (
 //	FNV(MachineConfig text + version + pull secret name + trust bundle name + cluster config + RHEL stream + endpoint)
 //
 // Builds differ in whether and how they write the API server's endpoint, and no object says which build runs.
-// So Calibrate tries each formula on an idle pool, and keeps those that reproduce the pool's annotations:
-// baseline is the recorded hash without the version, and target, if not nil, the one with it.
+// So Calibrate tries each formula on an idle pool, and keeps those that reproduce baseline, which is the
+// pool's recorded hash without the version.
 //
 // config is the hash of the MachineConfig text. An FNV hash can be continued, so the rest is appended to it.
-func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calibration {
-	var out Calibration
-	for _, f := range RolloutFormulas() {
-		if f.HashWithoutVersion(config, in) != baseline {
-			continue
-		}
-		if target == nil || f.Hash(config, in) == *target {
-			out = append(out, f)
-		}
-	}
-	return out
+func Calibrate(config Hash, in RolloutInputs, baseline Hash) Calibration {
+	return lists.Filter(RolloutFormulas(), func(f RolloutFormula) bool { return f.HashWithoutVersion(config, in) == baseline })
 }
 
 // RolloutInputs are the values that are hashed after the MachineConfig text.

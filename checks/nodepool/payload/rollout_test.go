@@ -25,8 +25,8 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 
 	config, other := settled.HashWithoutProxy(), payload.Sum("an edited payload")
 	for _, f := range payload.RolloutFormulas() {
-		baseline, target := f.HashWithoutVersion(config, in), f.Hash(config, in)
-		found := payload.Calibrate(config, in, baseline, &target)
+		baseline := f.HashWithoutVersion(config, in)
+		found := payload.Calibrate(config, in, baseline)
 		require.NotEmpty(t, found, f.ID)
 		got, ok := found.HashWithoutVersion(drifted.HashWithoutProxy(), in)
 		require.True(t, ok, f.ID)
@@ -35,7 +35,7 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 		require.True(t, ok, f.ID)
 		assert.Equal(t, f.Hash(other, in), got, f.ID)
 	}
-	_, ok := payload.Calibrate(config, in, payload.Sum("unrelated"), nil).Hash(config, in)
+	_, ok := payload.Calibrate(config, in, payload.Sum("unrelated")).Hash(config, in)
 	assert.False(t, ok, "no formula fits")
 }
 
@@ -49,7 +49,7 @@ func TestMergedFormulaGivesThePublishedHashes(t *testing.T) {
 		after, _ := payload.ParseHash(pair[1])
 		config := before.Strip(in.Suffix.PullSecret + in.Suffix.GlobalConfig)
 		for hash, want := range map[payload.Hash]string{before: "1-none", after: "1-private=true"} {
-			found := payload.Calibrate(config, in, hash, nil)
+			found := payload.Calibrate(config, in, hash)
 			require.Len(t, found, 1, hash)
 			assert.Equal(t, want, found[0].ID)
 		}
@@ -75,7 +75,7 @@ func TestCalibrateFindsThePublicEndpoint(t *testing.T) {
 		config := payload.Sum("a payload")
 
 		baseline := config.Append(in.Suffix.GlobalConfig + endpoint)
-		assert.Len(t, payload.Calibrate(config, in, baseline, nil), 1, endpoint)
-		assert.Empty(t, payload.Calibrate(config, in, baseline.Append("0"), nil), endpoint)
+		assert.Len(t, payload.Calibrate(config, in, baseline), 1, endpoint)
+		assert.Empty(t, payload.Calibrate(config, in, baseline.Append("0")), endpoint)
 	}
 }

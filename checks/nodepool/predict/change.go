@@ -14,6 +14,7 @@ const (
 	howOnDelete     = "OnDelete"
 	howInPlace      = "InPlace"
 	howNewNodesOnly = "TemplateNewNodesOnly"
+	howDeleted      = "Deleted"
 	howNone         = "none"
 )
 

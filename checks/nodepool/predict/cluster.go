@@ -50,8 +50,6 @@ func (r *poolPairer) readCluster(key namespacedName) *cluster {
 		c.effectsSince423 = c.tlsProfileEffects()
 	case inManifests != nil && r.snapshots.base != nil: // it is new, or the user left it out of the base
 		c.effects = []effect{{rolls: nodepool.Unknown, reason: clusterNotInBase.With(inManifests.Name)}}
-	case inBase != nil && r.input.SameFiles: // the base was read from the same files, so the change removes it
-		c.effects = []effect{clusterRemovedEffect(inBase.Name)}
 	}
 
 	// The Secret with the SSH key can change while the HostedCluster does not.

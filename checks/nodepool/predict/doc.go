@@ -21,8 +21,6 @@
 package predict
 
 import (
-	"cmp"
-	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -37,9 +35,6 @@ type Input struct {
 	New *model.Snapshot
 	// Base has the existing objects. It is nil if there are none.
 	Base *model.Snapshot
-	// SameFiles is true if Base is an earlier version of the same files, so that an object missing from
-	// New is removed.
-	SameFiles bool
 	// Whole is true if an object that Base lacks is known not to exist.
 	Whole bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field
@@ -54,6 +49,9 @@ type Input struct {
 	once  sync.Once
 	pools []*pool
 }
+
+// Removed is the Change of a pool that only the base has.
+const Removed = "removed"
 
 // Change is what happens to one pool.
 type Change struct {
@@ -119,14 +117,6 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 		}
 	}
 
-	for _, o := range in.removed(nodepool.NodePoolKind) {
-		changes = append(changes, removedPool(o))
-	}
-
-	slices.SortFunc(changes, func(a, b Change) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	})
-	result.NotEvaluated = append(result.NotEvaluated, in.pruningNotes()...)
 	result.Sort()
 	return changes, result
 }

@@ -171,9 +171,8 @@ func TestLevels(t *testing.T) {
 	}
 }
 
-// What only the base has stays, unless both sides are the same files: then it may be
-// pruned, and a HostedCluster takes its pools with it.
-func TestRemoved(t *testing.T) {
+// What only the base has stays.
+func TestOnlyInBase(t *testing.T) {
 	const pools = `
 apiVersion: hypershift.openshift.io/v1beta1
 kind: NodePool
@@ -190,19 +189,8 @@ apiVersion: hypershift.openshift.io/v1beta1
 kind: HostedCluster
 metadata: {name: demo}
 `
-	for same, want := range map[bool][]string{false: {"stays no"}, true: {"goes unknown", "stays unknown"}} {
-		in := &Input{New: snapshot(t, "pools.yaml", []byte(pools)), Base: snapshot(t, "pools.yaml", []byte(pools+rest)), SameFiles: same}
-		changes, result := Evaluate(in)
-		var got, removed []string
-		for _, c := range changes {
-			got = append(got, c.Name+" "+string(c.Rolls))
-		}
-		for _, n := range result.NotEvaluated {
-			if n.ID == "removed" {
-				removed = append(removed, n.Object.Kind)
-			}
-		}
-		require.Equal(t, want, got)
-		require.Equal(t, same, len(removed) == 2, removed)
-	}
+	changes, _ := Evaluate(&Input{New: snapshot(t, "pools.yaml", []byte(pools)), Base: snapshot(t, "pools.yaml", []byte(pools+rest))})
+	require.Len(t, changes, 1)
+	require.Equal(t, "stays", changes[0].Name)
+	require.Equal(t, nodepool.No, changes[0].Rolls)
 }

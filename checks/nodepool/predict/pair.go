@@ -71,10 +71,7 @@ func (r *poolPairer) readPools() []*pool {
 	pools := lists.Map(listObjects(r.snapshots.manifests, nodepool.NodePoolKind), r.readPool)
 	for _, o := range listObjects(r.snapshots.base, nodepool.NodePoolKind) {
 		_, inManifests := r.snapshots.manifests.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
-		if inManifests || r.input.SameFiles { // added above, or deleted from the files that the base was read from
-			continue
-		}
-		if r.isAffectedByManifests(o) {
+		if !inManifests && r.isAffectedByManifests(o) {
 			pools = append(pools, r.readPool(o))
 		}
 	}

@@ -167,6 +167,12 @@ var (
 		Key:  "the refusal of %s %s is accepted",
 		Text: "it is unknown what a cluster does if it takes the change of %s %s instead of refusing it",
 	}
+)
+
+// No verdict gives these reasons, but files of v0.2.0 may store the hashes of their keys.
+//
+//nolint:unused // TestReasonKeys reads the keys from the source.
+var (
 	poolRemoved = wording.New(
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",

@@ -94,7 +94,6 @@ func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy mode
 
 	f := in.newFinding(r, text.statement+text.cause)
 	f.Statement = text.statement + text.withoutCause
-	f.Cause = text.cause
 	f.Former = in.formerFindings(r)
 	f.Fix = model.NewFix(remedies...)
 	return in.Approval(r).withProblem(f)

@@ -26,12 +26,6 @@ func Kubectl(t testing.TB) string {
 	return filepath.Join(Kube(t), "kubectl")
 }
 
-// Krew returns the folder with krew and validate-krew-manifest.
-func Krew(t testing.TB) string {
-	t.Helper()
-	return folder(t, "krew", "ROLLOUT_PIN_KREW", "krew")
-}
-
 // Kustomize returns the kustomize program.
 func Kustomize(t testing.TB) string {
 	t.Helper()

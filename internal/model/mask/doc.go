@@ -3,7 +3,7 @@
 //
 // A value passes three stages on its way into a report:
 //
-//  1. A rule asks IsPrintable, IsSecretValue, IsSecretKey or ContainsSecret before it shows the value.
+//  1. A rule asks IsPrintable, IsSecretKey or ContainsSecret before it shows the value.
 //     They prefer a false alarm to a leak. Replace and Objects clean the messages of libraries.
 //  2. Secrets holds the secret values of the whole input, and hides their copies. Message
 //     hides the credentials in the free text of another program, and Report those in ours.

@@ -5,11 +5,6 @@ import (
 	"strings"
 )
 
-// IsSecretValue reports whether the value stored under a key must not be printed.
-func IsSecretValue(key, value string) bool {
-	return IsSecretKey(strings.Split(key, "/")...) || ContainsSecret(value)
-}
-
 // secretWords are matched against keys after normalize.
 var secretWords = []string{
 	"token", "password", "passwd", "passphrase", "secret", "privatekey", "clientkey", "apikey", "accesskey",

@@ -39,8 +39,7 @@ func isPrintablePath(path string) bool {
 }
 
 func hintsAtScriptOrSecret(key string) bool {
-	const noValue = ""
-	return scriptOrKeyName.MatchString(key) || IsSecretValue(key, noValue)
+	return scriptOrKeyName.MatchString(key) || IsSecretKey(strings.Split(key, "/")...)
 }
 
 // IsBootstrapPath reports whether a dotted path leads into a machine's bootstrap data.

@@ -1,6 +1,10 @@
 package pool
 
-import "maps"
+import (
+	"maps"
+
+	"k8s.io/utils/ptr"
+)
 
 // Change is the status of a pool in two successive polls. Before is nil for a new pool, and Now is nil
 // for a deleted one.
@@ -43,9 +47,9 @@ func (c Change) Progressed() bool {
 	return a == nil || b == nil ||
 		a.Health != b.Health ||
 		a.WaitingFor != b.WaitingFor ||
-		!sameCount(a.Desired, b.Desired) ||
-		!sameCount(a.UpToDate, b.UpToDate) ||
-		!sameCount(a.Available, b.Available) ||
+		!ptr.Equal(a.Desired, b.Desired) ||
+		!ptr.Equal(a.UpToDate, b.UpToDate) ||
+		!ptr.Equal(a.Available, b.Available) ||
 		!SameCause(a.Cause, b.Cause) ||
 		c.HasNewTarget()
 }
@@ -99,13 +103,6 @@ func SameCause(a, b *Cause) bool {
 		return a == b
 	}
 	return a.Object == b.Object && a.Reason == b.Reason
-}
-
-func sameCount(a, b *int) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return *a == *b
 }
 
 func (r Rollout) equal(other Rollout) bool {

@@ -30,8 +30,6 @@ type line struct {
 	text string
 	// code is what follows "#@".
 	code string
-	// inString is true within a block scalar, where "#" begins no comment.
-	inString bool
 }
 
 var (
@@ -70,7 +68,7 @@ func splitLines(text string) []line {
 		content := strings.TrimLeft(raw, " \t")
 		isIndented := content == "" || len(raw)-len(content) > blockIndent
 		if inBlockScalar && isIndented {
-			lines = append(lines, line{text: raw, inString: true})
+			lines = append(lines, line{text: raw}) // In a block scalar, "#" begins no comment.
 			continue
 		}
 

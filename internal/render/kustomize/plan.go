@@ -112,8 +112,6 @@ type layer struct {
 	substitutes map[model.Value]string
 	// placeholderLiterals are the placeholders for generator files that are missing or remote.
 	placeholderLiterals map[model.Value][]string
-	// resources are the files of objects that it lists itself.
-	resources []string
 	// patches are the inputs that change resources.
 	patches []string
 }

@@ -131,7 +131,6 @@ func (p *Plan) addResource(l *layer, item model.Value) {
 		p.omit(l, item, Omission{Reason: encryptedResource(path.Base(name)), Name: name, Digest: p.tree.ID(name)})
 	default:
 		p.resources = append(p.resources, name)
-		l.resources = append(l.resources, name)
 	}
 }
 

@@ -44,7 +44,6 @@ type Program struct {
 	Text      string
 	lines     []int // the source line of each line of Text
 	Functions map[string]bool
-	Fields    [][]string // chains of field names, such as .data.password
 }
 
 // HasProbe reports whether an expression, as an error quotes it, differs from its source.
@@ -230,12 +229,7 @@ func (w *rewriter) visitOperand(node parse.Node) {
 		w.instrumentPipeline(n)
 	case *parse.IdentifierNode:
 		w.Functions[n.Ident] = true
-	case *parse.FieldNode:
-		w.Fields = append(w.Fields, n.Ident)
-	case *parse.VariableNode:
-		w.Fields = append(w.Fields, n.Ident[1:])
 	case *parse.ChainNode:
-		w.Fields = append(w.Fields, n.Field)
 		w.visitOperand(n.Node)
 	}
 }

@@ -65,7 +65,7 @@ func (r reader) repositories(ctx context.Context) ([]folder, error) {
 	var out []folder
 	var roots []string
 	for _, name := range r.inputs() {
-		if isPipe(name) { // piped input belongs to the repository of the working directory
+		if workdir.IsPipe(name) { // piped input belongs to the repository of the working directory
 			name = "."
 			if _, inRepository := workdir.RepositoryRoot(); !inRepository {
 				continue

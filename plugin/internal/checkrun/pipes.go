@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // A pipe is empty the second time, but a run may read its input again, for example to use the cache during
@@ -29,7 +30,7 @@ func (r reader) canCompareAgain(first *comparison) bool {
 // canReadAgain is false if a side comes from a pipe that was not kept.
 func (r reader) canReadAgain() bool {
 	isStdinKept := r.stdin != nil && !r.stdin.isTooLarge
-	for _, name := range lists.Filter(r.filenames(), isPipe) {
+	for _, name := range lists.Filter(r.filenames(), workdir.IsPipe) {
 		if name != "-" || !isStdinKept {
 			return false
 		}
@@ -43,7 +44,7 @@ type pipedFiles map[string]func() ([]byte, error)
 
 func newPipedFiles(in Input) pipedFiles {
 	files := pipedFiles{}
-	for _, name := range lists.Filter(slices.Concat(in.Values, in.Lookup), isPipe) {
+	for _, name := range lists.Filter(slices.Concat(in.Values, in.Lookup), workdir.IsPipe) {
 		files[name] = sync.OnceValues(func() ([]byte, error) { return readWorkTreeFile(name) })
 	}
 	return files

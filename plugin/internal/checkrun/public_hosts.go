@@ -60,7 +60,7 @@ func (r reader) filesOfValues() []string {
 // isOutsideCommit reports whether a file has content that HEAD of the checked repository lacks, as when a CI job
 // has written or decrypted it. A second clone, such as one with a team's secrets, is outside too.
 func (r reader) isOutsideCommit(ctx context.Context, name string) bool {
-	if isPipe(name) { // It can be read only once.
+	if workdir.IsPipe(name) { // It can be read only once.
 		return true
 	}
 	if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {

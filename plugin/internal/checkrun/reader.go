@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -67,7 +68,7 @@ type reader struct {
 func newReader(req *Request) reader {
 	r := reader{Request: req, pipedFiles: newPipedFiles(req.Input), baseHosts: new(sync.Map), outages: new(fetch.Outages), chartCache: chartCacheFor(req)}
 	if _, inMemory := req.Source.(Items); !inMemory {
-		r.hasPipe = slices.ContainsFunc(r.filenames(), isPipe)
+		r.hasPipe = slices.ContainsFunc(r.filenames(), workdir.IsPipe)
 	}
 	return r
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // Files is the Source for `check -f new --base old`. It compares the proposed manifests, the head, with
@@ -62,7 +63,7 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		c.emptyInputNotes = append(c.emptyInputNotes, filesWithoutObjects.Notes()...)
 		c.missingInput = append(c.missingInput, failedRenders(baseFileContents)...) // the pools of such a file would look new
 	}
-	if slices.ContainsFunc(s.Base, isPipe) {
+	if slices.ContainsFunc(s.Base, workdir.IsPipe) {
 		c.rereading = piped // a pipe cannot be read a second time
 	}
 	return c, nil

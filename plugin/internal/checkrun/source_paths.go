@@ -2,7 +2,6 @@ package checkrun
 
 import (
 	"fmt"
-	"os"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -29,9 +28,4 @@ func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluat
 		names := lists.Map(evaluation.OnlyInBase, func(o *model.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
 		fmt.Fprintln(req.Log, "Only in the base: "+lists.JoinAtMost(names, 1)+". Use --prune to treat such pools as deleted.")
 	}
-}
-
-func isPipe(name string) bool {
-	info, err := os.Stat(name)
-	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // unfinishedRolloutNotes names each pool that the change rolls although its last rollout has not ended. What
@@ -81,7 +82,7 @@ func (req *Request) flagsToReadBase() []string {
 	case Cluster:
 		args = req.Cluster.Args()
 	case Files:
-		if !slices.ContainsFunc(s.Base, isPipe) {
+		if !slices.ContainsFunc(s.Base, workdir.IsPipe) {
 			args = lists.FlatMap(s.Base, func(name string) []string { return []string{"-f", filepath.ToSlash(name)} })
 		}
 	}

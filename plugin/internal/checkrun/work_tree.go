@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -69,7 +70,7 @@ func (r reader) newComparison(w *workTree, change *pipeline.Change) *comparison 
 		c.missingInput = append(c.missingInput, problems...)
 		c.emptyInputNotes = notes
 	}
-	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {
+	if slices.ContainsFunc(r.Input.Files.Filenames, workdir.IsPipe) {
 		c.rereading = piped
 	}
 	return c

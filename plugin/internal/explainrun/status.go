@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
@@ -42,7 +43,7 @@ func earliest(a, b time.Time) time.Time {
 func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 	r := p.Rollout
 	out := pool.Rollout{
-		Machines:    fmt.Sprintf("%s updated, %s available, %s in total of %s", formatCount(r.Updated), formatCount(r.Available), formatCount(r.Total), formatCount(r.Desired)),
+		Machines:    fmt.Sprintf("%s updated, %s available, %s in total of %s", display.CountOrUnknown(r.Updated), display.CountOrUnknown(r.Available), display.CountOrUnknown(r.Total), display.CountOrUnknown(r.Desired)),
 		Blocked:     len(r.BlockedBy) > 0,
 		Payload:     p.EffectiveHash, // identifies the nodes' ignition configuration
 		Target:      nodePoolTarget(p),
@@ -76,7 +77,7 @@ func secretStateText(p *nodepool.Pool) string {
 func clusterPoolRollout(p *pools.Pool) pool.Rollout {
 	r := p.Rollout
 	out := pool.Rollout{
-		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", formatCount(r.UpToDate), formatCount(r.Old), formatCount(r.Available), formatCount(r.Desired)),
+		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", display.CountOrUnknown(r.UpToDate), display.CountOrUnknown(r.Old), display.CountOrUnknown(r.Available), display.CountOrUnknown(r.Desired)),
 		Blocked:  len(p.BlockedBy) > 0,
 		Target:   clusterPoolTarget(p),
 		Outdated: outdatedMachines(p.Health()),
@@ -95,11 +96,4 @@ func outdatedMachines(r *health.Report) *int {
 		return nil
 	}
 	return new(max(0, *c.Total-*c.UpToDate))
-}
-
-func formatCount(n *int) string {
-	if n == nil {
-		return "?"
-	}
-	return fmt.Sprint(*n)
 }

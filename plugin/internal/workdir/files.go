@@ -75,6 +75,12 @@ func Buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
+// IsPipe reports whether name is a named pipe, or "-" for standard input.
+func IsPipe(name string) bool {
+	info, err := os.Stat(name)
+	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
+}
+
 // IsRegularFile reports whether name is a regular file. It follows symbolic links.
 func IsRegularFile(name string) bool {
 	info, err := os.Stat(name)

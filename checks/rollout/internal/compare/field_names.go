@@ -110,9 +110,7 @@ func (n FieldNames) fieldsOf(t reflect.Type) map[string]reflect.Type {
 			known[name] = field.Type
 			continue
 		}
-		for name, inner := range n.fieldsOf(field.Type) {
-			known[name] = inner
-		}
+		maps.Copy(known, n.fieldsOf(field.Type))
 	}
 
 	if name := t.Name(); name == "MachineDeploymentTopology" || name == "MachinePoolTopology" {

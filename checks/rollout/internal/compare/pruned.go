@@ -36,7 +36,10 @@ func (m *assessment) removedPool(o *model.Object) *pool {
 	if o.Kind == ClusterKind.Kind {
 		p.Machines = totalReplicas(o)
 	}
-	p.setOutcome(unknown(model.RemovalNote("it", "its machines")))
+	p.setOutcome(unknown(model.NotEvaluated{
+		ID: model.RemovalNoteID, Because: "it is no longer in the input: if pruning is enabled, its machines are deleted",
+		How: "confirm the removal, and check whether Argo CD, Flux or kubectl apply --prune will delete it",
+	}))
 	return p
 }
 

@@ -37,6 +37,6 @@ func valueFromVariable(p compare.Pool, c argumentConflict) bool {
 }
 
 // valueFromScript reports whether a bootstrap command replaces a word of the refused value with sed.
-func valueFromScript(p compare.Pool, c argumentConflict) bool {
+func valueFromScript(c argumentConflict) bool {
 	return c.Rule == kubeflags.RefusedValueRule && slices.ContainsFunc(toProviderMachine(c.step.machine).SedReplacedWords(), c.ValueHas)
 }

@@ -55,7 +55,7 @@ func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 	if source != nil && namedAfterVariable(source, at, c.Name) {
 		return
 	}
-	if valueFromVariable(p, c) || valueFromScript(p, c) {
+	if valueFromVariable(p, c) || valueFromScript(c) {
 		return
 	}
 

@@ -79,7 +79,7 @@ func managementClustersOf(units []*target.Unit, mask func(string) string) []Mana
 			case target.IsClusterctlTemplate(u, o): // The report lists templates separately.
 			case installsClusterAPI(o.Object):
 				controllers[name] = append(controllers[name], o.Object)
-			case isClusterOrPool(o.GroupKind()):
+			case kinds.HasVerdict(o.GroupKind()):
 				clustersAndPools[name] = append(clustersAndPools[name], o.Object)
 			}
 		}
@@ -122,8 +122,6 @@ func (m *ManagementCluster) add(o *model.Object, mask func(string) string) {
 }
 
 func installsClusterAPI(o *model.Object) bool { return !install.CoreRelease(o).Version.IsZero() }
-
-func isClusterOrPool(kind model.GroupKind) bool { return kinds.HasVerdict(kind) }
 
 func oldestReleaseOf(controllers []*model.Object) install.Release {
 	b := model.NewBuilder()

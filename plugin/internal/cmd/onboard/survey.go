@@ -114,7 +114,7 @@ func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(
 	for _, u := range units {
 		for _, o := range u.Objects {
 			switch gk := o.GroupKind(); {
-			case isClusterOrPool(gk), target.IsClusterctlTemplate(u, o): // These are listed elsewhere.
+			case kinds.HasVerdict(gk), target.IsClusterctlTemplate(u, o): // These are listed elsewhere.
 			case kinds.MachineRelated(o.Object), kinds.AnyHasKind(machineKinds, gk), kinds.Manager(gk) != "":
 				counts[gk]++
 			}

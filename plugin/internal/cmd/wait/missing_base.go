@@ -2,7 +2,6 @@ package wait
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -10,13 +9,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // missingBaseError refuses --filename without --base-ref. The files alone do not show whether a sync is still to come:
 // an edit that is not applied yet looks like a value that a webhook has rewritten, and a pool that a commit deletes
 // looks like one that the input omits.
 func (o *changeOptions) missingBaseError(flags *pflag.FlagSet) error {
-	if slices.ContainsFunc(o.Input.Filenames, isPipe) { // A pipe has no revisions, so the advice names the repository.
+	if slices.ContainsFunc(o.Input.Filenames, workdir.IsPipe) { // A pipe has no revisions, so the advice names the repository.
 		o.Input.Filenames = []string{"."}
 	}
 	if err := o.Complete(); err != nil { // It loads the variables, whose values the advice must hide.
@@ -33,11 +33,6 @@ func (o *changeOptions) missingBaseError(flags *pflag.FlagSet) error {
 		"After a merge, set PREVIOUS to the commit from before the change, and run:\n  %s\n"+
 		"After kubectl apply or helm upgrade, wait for the pools themselves. To select fewer, add names such as cluster/shop:\n  %s",
 		waitCommand(forChange), waitCommand(forPools))
-}
-
-func isPipe(name string) bool {
-	info, err := os.Stat(name)
-	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
 }
 
 // givenFlags repeats, quoted for a shell, those of the named flags that are on the command line.

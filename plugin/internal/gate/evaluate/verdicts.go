@@ -35,12 +35,6 @@ func (v *Verdicts) setPools(pools []verdict.Pool) {
 	slices.SortStableFunc(v.NodePools, compareNodePools)
 }
 
-// Decide marks the Clusters whose change the findings refuse, and joins each upgrade plan
-// with the verdicts about templates, so that a pool has one verdict.
-func (v *Verdicts) Decide() {
-	v.Rollouts = verdict.Decide(v.Clusters, v.Rollouts, v.Findings)
-}
-
 func compareNodePools(a, b predict.Change) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }

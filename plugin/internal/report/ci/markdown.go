@@ -131,10 +131,10 @@ func (m *markdown) ruleLink(id string) string {
 }
 
 // locationsCell returns the Where cell. A row that stands for the same text on several objects has places, and
-// names the first few of them. Any other row names its own object, the part of it, and its position.
-func (m *markdown) locationsCell(places document.Places, o *model.ObjectRef, subject string, at model.Position) string {
+// names the first few of them. Any other row names its own object.
+func (m *markdown) locationsCell(places document.Places, o *model.ObjectRef) string {
 	if len(places) == 0 {
-		return m.locationCell(o, subject, at)
+		return m.locationCell(o, "", model.Position{})
 	}
 	for i := range places {
 		places[i].File = document.Relative(m.Context, places[i].File)
@@ -146,7 +146,7 @@ func (m *markdown) entryLocationCell(e document.Entry) string {
 	if len(e.Places) == 0 {
 		return m.findingLocationCell(&e.Finding)
 	}
-	return m.locationsCell(e.Places, nil, "", model.Position{})
+	return m.locationsCell(e.Places, nil)
 }
 
 // findingLocationCell leaves out an object that the message names, unless the cell would then be empty.
@@ -176,7 +176,7 @@ func (m *markdown) writeNotEvaluated(list []model.NotEvaluated) {
 	}
 	m.printf("\n#### Not evaluated\n\n| Check | Where | Why | What to do |\n|---|---|---|---|\n")
 	for _, n := range document.Notes(list, m.Style) {
-		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
+		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.locationsCell(n.Places, n.Object), escapeMarkdown(n.Because), escapeMarkdown(n.How))
 	}
 }
 

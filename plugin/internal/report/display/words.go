@@ -122,3 +122,11 @@ func DurationText(d time.Duration) string {
 	}
 	return strconv.Itoa(minutes/(24*60)) + " days"
 }
+
+// CountOrUnknown returns a count as text, or "?" for nil.
+func CountOrUnknown(n *int) string {
+	if n == nil {
+		return "?"
+	}
+	return strconv.Itoa(*n)
+}

@@ -2,7 +2,6 @@ package explain
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -52,7 +51,7 @@ func sourceText(l *Line) string {
 
 func sizeText(l *Line) string {
 	if l.object == nil {
-		return countText(l.Desired)
+		return display.CountOrUnknown(l.Desired)
 	}
 	return sizeOf(l.object).brief()
 }
@@ -62,7 +61,7 @@ func readyText(l *Line) string {
 	if l.Available == nil && l.Desired == nil {
 		return "-"
 	}
-	return countText(l.Available) + "/" + countText(l.Desired)
+	return display.CountOrUnknown(l.Available) + "/" + display.CountOrUnknown(l.Desired)
 }
 
 // upToDateText returns "UP-TO-DATE/DESIRED".
@@ -71,16 +70,9 @@ func upToDateText(l *Line) string {
 	case l.UpToDate == nil && l.Desired == nil:
 		return "-"
 	case l.editPending:
-		return unknownCell + "/" + countText(l.Desired)
+		return unknownCell + "/" + display.CountOrUnknown(l.Desired)
 	}
-	return countText(l.UpToDate) + "/" + countText(l.Desired)
-}
-
-func countText(n *int) string {
-	if n == nil {
-		return "?"
-	}
-	return fmt.Sprint(*n)
+	return display.CountOrUnknown(l.UpToDate) + "/" + display.CountOrUnknown(l.Desired)
 }
 
 // upgradeText says whether the controller upgrade that --upgrade names would roll a pool.

@@ -58,7 +58,7 @@ func (v View) Progress() string {
 	case v.UpToDate == nil:
 		return ""
 	}
-	return countText(v.UpToDate) + "/" + countText(v.Desired) + " up to date"
+	return display.CountOrUnknown(v.UpToDate) + "/" + display.CountOrUnknown(v.Desired) + " up to date"
 }
 
 func (v View) blocked() bool { return v.State == string(pools.Blocked) }

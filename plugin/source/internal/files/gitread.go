@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -40,7 +41,7 @@ func (r *Reader) readPathAt(ctx context.Context, revs *revisions, name string) e
 		return r.sendError(ctx, entry{name: name, namedByUser: true}, err)
 	}
 	displayName := path.Clean(filepath.ToSlash(name))
-	_, err = rev.Stat(orDot(repoPath))
+	_, err = rev.Stat(cmp.Or(repoPath, "."))
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(repoPath, "*?[{") {
 		return r.readGlobAt(ctx, rev, displayName, repoPath)
 	}
@@ -50,7 +51,7 @@ func (r *Reader) readPathAt(ctx context.Context, revs *revisions, name string) e
 // readTreePath reads a file or folder of a revision. displayName is the path as the user wrote it.
 func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayName, repoPath string) error {
 	e := entry{name: r.Revision + ":" + displayName, baseName: repoPath, namedByUser: true}
-	info, err := rev.Stat(orDot(repoPath))
+	info, err := rev.Stat(cmp.Or(repoPath, "."))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		klog.V(1).InfoS("not in the revision", "path", displayName, "revision", r.Revision)
@@ -58,7 +59,7 @@ func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayNa
 	case err != nil:
 		return r.sendError(ctx, e, err)
 	case info.IsDir():
-		return r.readFS(ctx, r.Revision+":"+folderPrefix(displayName), subtree{rev.Confine(orDot(repoPath)), repoPath})
+		return r.readFS(ctx, r.Revision+":"+folderPrefix(displayName), subtree{rev.Confine(cmp.Or(repoPath, ".")), repoPath})
 	}
 	return r.readEntry(ctx, e, func() (io.ReadCloser, error) { return rev.Open(repoPath) }, r.meterFile)
 }
@@ -92,12 +93,4 @@ func (s subtree) Open(name string) (fs.File, error) { return s.tree.Open(path.Jo
 
 func (s subtree) ReadDir(name string) ([]fs.DirEntry, error) {
 	return s.tree.ReadDir(path.Join(s.dir, name))
-}
-
-// orDot returns "." for the root, as package fs requires.
-func orDot(name string) string {
-	if name == "" {
-		return "."
-	}
-	return name
 }

@@ -30,7 +30,7 @@ func kustomizationWithPatch(name string) string {
 		if err != nil {
 			continue
 		}
-		docs, err := yamlscan.Parse(beside, text, input.Limits{})
+		docs, err := yamlscan.Parse(beside, text)
 		if err == nil && len(docs) == 1 && slices.Contains(patchFiles(docs[0].Value), filepath.Base(name)) {
 			return filepath.ToSlash(beside)
 		}

@@ -32,8 +32,6 @@ type Error struct {
 	Problem string
 	// How is the remedy, if it is not to repair the file.
 	How string
-	// Idle is copied to model.Problem.Idle.
-	Idle bool
 	// Err is the underlying error, if any. Its text is not printed, as it may quote the file.
 	Err error
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // Parse returns all documents of a text, or its first error.
-func Parse(name string, text []byte, limits input.Limits) ([]Document, error) {
-	return parser{limits: input.WithDefaults(limits)}.parseAll(name, bytes.NewReader(text))
+func Parse(name string, text []byte) ([]Document, error) {
+	return parser{limits: input.WithDefaults(input.Limits{})}.parseAll(name, bytes.NewReader(text))
 }
 
 func (p parser) parseAll(name string, text io.Reader) ([]Document, error) {
