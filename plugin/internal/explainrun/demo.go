@@ -4,12 +4,10 @@ import (
 	"bytes"
 	"context"
 	"slices"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -40,24 +38,4 @@ func demoAssumptions() []nodepool.Assumption {
 		assumptions = append(assumptions, assumption)
 	}
 	return assumptions
-}
-
-// Demo explains the sample, or the named pools of it. The tests of the report formats use it.
-func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
-	now, err := time.Parse(time.RFC3339, demo.Time)
-	if err != nil {
-		return nil, err
-	}
-
-	request := Request{Demo: true, Now: now, Selection: Selection{Args: names}}
-	req := request.withDefaults()
-	q := newQuery(req)
-	q.isSingleReport = true
-	explained, err := readAndExplain(ctx, req, q, nil)
-	if err != nil {
-		return nil, err
-	}
-	doc := &report.Explain{Pools: explained.nodePools, ClusterPools: explained.clusterAPIPools}
-	doc.Seal()
-	return doc, checkNamedPools(req, explained.scope, namespaceSearch{})
 }

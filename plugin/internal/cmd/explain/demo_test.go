@@ -5,12 +5,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -18,9 +20,12 @@ import (
 // demoReport explains the sample, or the pools of it that are named.
 func demoReport(t *testing.T, names ...string) *report.Explain {
 	t.Helper()
-	doc, err := explainrun.Demo(t.Context(), names...)
+	now, err := time.Parse(time.RFC3339, demo.Time)
 	require.NoError(t, err)
-	return doc
+	answer, err := explainrun.Run(t.Context(), explainrun.Request{Demo: true, Now: now, Selection: explainrun.Selection{Args: names}})
+	require.NoError(t, err)
+	answer.Report.Seal()
+	return answer.Report
 }
 
 // TestDemoShowsEverything: the sample has every state, generation and kind of

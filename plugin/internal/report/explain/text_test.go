@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -11,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	sample "github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
@@ -22,9 +24,12 @@ import (
 // demo explains the sample of --demo, or the pools of it that are named.
 func demo(t *testing.T, names ...string) *explain.Explain {
 	t.Helper()
-	doc, err := explainrun.Demo(t.Context(), names...)
+	now, err := time.Parse(time.RFC3339, sample.Time)
 	require.NoError(t, err)
-	return doc
+	answer, err := explainrun.Run(t.Context(), explainrun.Request{Demo: true, Now: now, Selection: explainrun.Selection{Args: names}})
+	require.NoError(t, err)
+	answer.Report.Seal()
+	return answer.Report
 }
 
 // manifests explains testdata/manifests.yaml.
