@@ -30,7 +30,7 @@ func computeRolloutHash(p *Pool) (Fact, bool) {
 	if err != nil {
 		return Fact{}, false
 	}
-	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline, nil)
+	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline)
 
 	// Apply them to the payload of the present spec.
 	requested, found := p.findRequestedPayload(formulas, completedInputs, completed)
@@ -68,7 +68,7 @@ func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 // UpdatingConfig is False, that is the completed payload. During an update, the operator ends the condition's
 // message with the hash of the target configuration, so each token Secret is tried against that hash.
 func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.RolloutInputs, completed tokenPayload) (tokenPayload, bool) {
-	updating, ok := p.upToDateCondition(UpdatingConfig)
+	updating, ok := p.Current(UpdatingConfig)
 	switch {
 	case !ok:
 		return tokenPayload{}, false

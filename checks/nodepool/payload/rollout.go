@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Calibrate finds out how a NodePool's HyperShift operator computes its rollout hash. Newer operators roll
@@ -12,21 +13,12 @@ import (
 //	FNV(MachineConfig text + version + pull secret name + trust bundle name + cluster config + RHEL stream + endpoint)
 //
 // Builds differ in whether and how they write the API server's endpoint, and no object says which build runs.
-// So Calibrate tries each formula on an idle pool, and keeps those that reproduce the pool's annotations:
-// baseline is the recorded hash without the version, and target, if not nil, the one with it.
+// So Calibrate tries each formula on an idle pool, and keeps those that reproduce baseline, which is the
+// pool's recorded hash without the version.
 //
 // config is the hash of the MachineConfig text. An FNV hash can be continued, so the rest is appended to it.
-func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calibration {
-	var out Calibration
-	for _, f := range RolloutFormulas() {
-		if f.HashWithoutVersion(config, in) != baseline {
-			continue
-		}
-		if target == nil || f.Hash(config, in) == *target {
-			out = append(out, f)
-		}
-	}
-	return out
+func Calibrate(config Hash, in RolloutInputs, baseline Hash) Calibration {
+	return lists.Filter(RolloutFormulas(), func(f RolloutFormula) bool { return f.HashWithoutVersion(config, in) == baseline })
 }
 
 // RolloutInputs are the values that are hashed after the MachineConfig text.
@@ -34,25 +26,15 @@ type RolloutInputs struct {
 	// Suffix holds version, names, stream and the user-set part of the global
 	// configuration.
 	Suffix Suffix
-	// Access, Address and Port are the API server endpoint of the cluster.
-	Access, Address, Port string
+	// Address and Port are the API server endpoint of the cluster.
+	Address, Port string
 
 	publicHost, publicPort string
 }
 
 // Rollout returns the inputs of the pool's rollout hashes.
 func (in Inputs) Rollout() (RolloutInputs, error) {
-	return in.Cluster.rolloutInputs(in.Suffix(in.Version))
-}
-
-// Rollout is like Inputs.Rollout, for a caller that has no NodePool. It hashes stream as it is given.
-func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
-	suffix := Inputs{Cluster: c}.Suffix(version)
-	suffix.Stream = stream
-	return c.rolloutInputs(suffix)
-}
-
-func (c Cluster) rolloutInputs(suffix Suffix) (RolloutInputs, error) {
+	c, suffix := in.Cluster, in.Suffix(in.Version)
 	global, err := c.GlobalConfig(Elements{TLSProfile: ElementsOf(suffix.Version).TLSProfile})
 	if err != nil {
 		return RolloutInputs{}, err
@@ -64,7 +46,6 @@ func (c Cluster) rolloutInputs(suffix Suffix) (RolloutInputs, error) {
 		publicHost: endpoint.PublicHost,
 		publicPort: endpoint.PublicPort,
 		Suffix:     suffix,
-		Access:     cmp.Or(c.spec.Get("platform", "aws", "endpointAccess").Text(), "Public"),
 		Address:    c.spec.Get("networking", "apiServer", "advertiseAddress").Text(),
 		Port:       cmp.Or(c.spec.Get("networking", "apiServer", "port").Text(), "6443"),
 	}, nil

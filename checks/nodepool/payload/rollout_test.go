@@ -17,7 +17,7 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
   platform: {type: AWS, aws: {endpointAccess: Private, region: eu-west-1}}
   configuration: {proxy: {httpProxy: "http://p"}}
 `))
-	in, err := cluster.Rollout("4.23.1", "rhel-10")
+	in, err := payload.Inputs{Cluster: cluster, Version: "4.23.1", Stream: "rhel-10"}.Rollout()
 	require.NoError(t, err)
 	assert.NotContains(t, in.Suffix.GlobalConfig, "169.254.169.254", "computed proxy status is no input")
 	settled := read(t, join(proxyDocument(haproxy(1)), userDocument("a")))
@@ -25,8 +25,8 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 
 	config, other := settled.HashWithoutProxy(), payload.Sum("an edited payload")
 	for _, f := range payload.RolloutFormulas() {
-		baseline, target := f.HashWithoutVersion(config, in), f.Hash(config, in)
-		found := payload.Calibrate(config, in, baseline, &target)
+		baseline := f.HashWithoutVersion(config, in)
+		found := payload.Calibrate(config, in, baseline)
 		require.NotEmpty(t, found, f.ID)
 		got, ok := found.HashWithoutVersion(drifted.HashWithoutProxy(), in)
 		require.True(t, ok, f.ID)
@@ -35,21 +35,21 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 		require.True(t, ok, f.ID)
 		assert.Equal(t, f.Hash(other, in), got, f.ID)
 	}
-	_, ok := payload.Calibrate(config, in, payload.Sum("unrelated"), nil).Hash(config, in)
+	_, ok := payload.Calibrate(config, in, payload.Sum("unrelated")).Hash(config, in)
 	assert.False(t, ok, "no formula fits")
 }
 
 // The pairs are the baselines of two production pools, and the hashes that an operator with
 // the endpoint in its formula computed for them.
 func TestMergedFormulaGivesThePublishedHashes(t *testing.T) {
-	in, err := payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")).Rollout("4.20.8", "")
+	in, err := payload.Inputs{Cluster: payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")), Version: "4.20.8"}.Rollout()
 	require.NoError(t, err)
 	for _, pair := range [][2]string{{"2862414f", "a9ac72f5"}, {"321ab288", "f907c476"}} {
 		before, _ := payload.ParseHash(pair[0])
 		after, _ := payload.ParseHash(pair[1])
 		config := before.Strip(in.Suffix.PullSecret + in.Suffix.GlobalConfig)
 		for hash, want := range map[payload.Hash]string{before: "1-none", after: "1-private=true"} {
-			found := payload.Calibrate(config, in, hash, nil)
+			found := payload.Calibrate(config, in, hash)
 			require.Len(t, found, 1, hash)
 			assert.Equal(t, want, found[0].ID)
 		}
@@ -70,12 +70,12 @@ func TestCalibrateFindsThePublicEndpoint(t *testing.T) {
 		"private=false,server=192.0.2.1:6443":                                       "spec: {}\nstatus: {controlPlaneEndpoint: {host: 192.0.2.1, port: 443}}",
 		"private=true,addr=172.20.0.2":                                              "spec: {networking: {apiServer: {advertiseAddress: 172.20.0.2}}}",
 	} {
-		in, err := payload.NewCluster(object(t, cluster)).Rollout("4.20.8", "")
+		in, err := payload.Inputs{Cluster: payload.NewCluster(object(t, cluster)), Version: "4.20.8"}.Rollout()
 		require.NoError(t, err)
 		config := payload.Sum("a payload")
 
 		baseline := config.Append(in.Suffix.GlobalConfig + endpoint)
-		assert.Len(t, payload.Calibrate(config, in, baseline, nil), 1, endpoint)
-		assert.Empty(t, payload.Calibrate(config, in, baseline.Append("0"), nil), endpoint)
+		assert.Len(t, payload.Calibrate(config, in, baseline), 1, endpoint)
+		assert.Empty(t, payload.Calibrate(config, in, baseline.Append("0")), endpoint)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
@@ -29,7 +30,7 @@ func (r reader) canCompareAgain(first *comparison) bool {
 // canReadAgain is false if a side comes from a pipe that was not kept.
 func (r reader) canReadAgain() bool {
 	isStdinKept := r.stdin != nil && !r.stdin.isTooLarge
-	for _, name := range lists.Filter(r.filenames(), isPipe) {
+	for _, name := range lists.Filter(r.filenames(), workdir.IsPipe) {
 		if name != "-" || !isStdinKept {
 			return false
 		}
@@ -43,7 +44,7 @@ type pipedFiles map[string]func() ([]byte, error)
 
 func newPipedFiles(in Input) pipedFiles {
 	files := pipedFiles{}
-	for _, name := range lists.Filter(slices.Concat(in.Values, in.Lookup), isPipe) {
+	for _, name := range lists.Filter(slices.Concat(in.Values, in.Lookup), workdir.IsPipe) {
 		files[name] = sync.OnceValues(func() ([]byte, error) { return readWorkTreeFile(name) })
 	}
 	return files
@@ -64,7 +65,7 @@ func (r reader) withStdinCopy() (reader, error) {
 	in := r.Input.Files.Stdin
 	switch {
 	case r.runsExtraChecks() || len(r.Selectors) > 0:
-		data, err := workdir.ReadAtMost(in, maxPipedBytes)
+		data, err := inputfile.ReadAtMost(in, maxPipedBytes)
 		if err != nil {
 			return r, fmt.Errorf("read standard input: %w", err)
 		}

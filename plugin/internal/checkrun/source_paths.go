@@ -2,7 +2,6 @@ package checkrun
 
 import (
 	"fmt"
-	"os"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -19,7 +18,7 @@ func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluat
 	looksBeyondSelection := req.Policy.isApproveCommand && len(req.Selectors) > 0 // It judges a named release whole.
 
 	// Without findings, some output formats are empty, and would not say why no pool was examined.
-	for _, reason := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
+	for _, reason := range doc.Coverage.Gaps(coverage.Rollouts, coverage.Subject) {
 		if len(doc.Result.Findings) == 0 && !looksBeyondSelection {
 			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(reason.Because)+".")
 		}
@@ -29,9 +28,4 @@ func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluat
 		names := lists.Map(evaluation.OnlyInBase, func(o *model.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
 		fmt.Fprintln(req.Log, "Only in the base: "+lists.JoinAtMost(names, 1)+". Use --prune to treat such pools as deleted.")
 	}
-}
-
-func isPipe(name string) bool {
-	info, err := os.Stat(name)
-	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
 }

@@ -75,13 +75,10 @@ func Buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
-// ReadAtMost reads all of in, and fails if that is more than maxBytes.
-func ReadAtMost(in io.Reader, maxBytes int64) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(in, maxBytes+1))
-	if err == nil && int64(len(data)) > maxBytes {
-		err = fmt.Errorf("more than %d bytes", maxBytes)
-	}
-	return data, err
+// IsPipe reports whether name is a named pipe, or "-" for standard input.
+func IsPipe(name string) bool {
+	info, err := os.Stat(name)
+	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
 }
 
 // IsRegularFile reports whether name is a regular file. It follows symbolic links.

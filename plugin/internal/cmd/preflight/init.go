@@ -76,7 +76,7 @@ settings that the Job will lack.`,
 				return err
 			}
 			o.completeFromClone(cmd.Context())
-			o.chooseChart()
+			o.checkApprovalsDir()
 			return o.run(jobCommand.Flags())
 		},
 	}
