@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 const (
@@ -29,7 +29,7 @@ var (
 func indented(line string) string { return "  " + line }
 
 func wrapHelp(text, indent, hanging string) string {
-	return report.Style{Width: helpWidth}.Wrap(text, indent, hanging) + "\n"
+	return display.Style{Width: helpWidth}.Wrap(text, indent, hanging) + "\n"
 }
 
 // entryText wraps a description beside its label.

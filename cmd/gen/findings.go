@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // pageColumns is the width of the terminal whose output the manual shows.
@@ -157,7 +157,7 @@ func wrapLongLines(text string) string {
 	for line := range strings.Lines(text) {
 		if len(line) > pageColumns {
 			indent := line[:len(line)-len(strings.TrimLeft(line, " "))]
-			line = report.Style{Width: pageColumns}.Wrap(line, indent, indent+"  ") + "\n"
+			line = display.Style{Width: pageColumns}.Wrap(line, indent, indent+"  ") + "\n"
 		}
 		out.WriteString(line)
 	}

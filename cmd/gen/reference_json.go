@@ -25,12 +25,12 @@ func jsonOutputs() ([]jsonOutput, error) {
 		return jsonOutput{title: command, commands: []string{command}, shape: source.shapeEncodedInFile("plugin/internal/cmd/" + file)}
 	}
 	outputs := []jsonOutput{
-		{"check", "`preflight flux` and `preflight argocd` print the same fields as `check`. The list `units` has the Kustomizations, HelmReleases, Applications, charts and folders that `check` found.", []string{"check", "preflight flux", "preflight argocd"}, source.shapeOfReport("Check")},
-		{"explain", "The fields `shard`, `contexts` and `rows` appear only if you pass `--shard`. `report merge` uses them to combine the reports of the shards.", []string{"explain"}, source.shapeOfReport("Explain")},
+		{"check", "`preflight flux` and `preflight argocd` print the same fields as `check`. The list `units` has the Kustomizations, HelmReleases, Applications, charts and folders that `check` found.", []string{"check", "preflight flux", "preflight argocd"}, source.shapeOfReport("check", "Check")},
+		{"explain", "The fields `shard`, `contexts` and `rows` appear only if you pass `--shard`. `report merge` uses them to combine the reports of the shards.", []string{"explain"}, source.shapeOfReport("explain", "Explain")},
 		{"wait", "`wait` prints one JSON object on each line. `explain --watch` prints objects with the same fields.", []string{"wait"}, source.shapeEncodedInFile("plugin/internal/cmd/feed/feed.go")},
-		{"lint", "", []string{"lint"}, source.shapeOfReport("Lint")},
-		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, source.shapeOfReport("Render")},
-		{"report merge", "If you merge reports from `explain --shard`, the result has [the fields of `explain`](explain.md#json-of-explain) instead of the fields below.", []string{"report merge"}, source.shapeOfReport("Merged")},
+		{"lint", "", []string{"lint"}, source.shapeOfReport("lint", "Lint")},
+		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, source.shapeOfReport("renderversion", "Render")},
+		{"report merge", "If you merge reports from `explain --shard`, the result has [the fields of `explain`](explain.md#json-of-explain) instead of the fields below.", []string{"report merge"}, source.shapeOfReport("merge", "Merged")},
 		encodedInFile("init", "onboard/command.go"),
 		encodedInFile("admission test", "admission/try.go"),
 		encodedInFile("config print", "config/config.go"),

@@ -70,10 +70,10 @@ func (p *program) failedShape(format string, args ...any) *shape {
 	return &shape{kind: jsonAny}
 }
 
-func (p *program) shapeOfReport(name string) *shape {
-	object := p.packages[modulePath+"/plugin/report"].Types.Scope().Lookup(name)
+func (p *program) shapeOfReport(pkg, name string) *shape {
+	object := p.packages[modulePath+"/plugin/internal/report/"+pkg].Types.Scope().Lookup(name)
 	if object == nil {
-		return p.failedShape("there is no type report.%s", name)
+		return p.failedShape("there is no type %s.%s", pkg, name)
 	}
 	return p.shapeOfType(object.Type())
 }

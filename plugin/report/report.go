@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/html"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/printer"
@@ -21,7 +22,7 @@ import (
 // Format is a named way to write a document.
 type Format struct {
 	Name   string
-	Report func(w io.Writer, doc Document, c Context) error
+	Report func(w io.Writer, doc document.Document, c document.Context) error
 	// Only limits the format to some commands; empty means all.
 	Only []string
 	// Rows is true if the format needs only the table rows of the pools, so that their details can be
@@ -49,7 +50,7 @@ func Formats() []Format {
 		{Name: "mermaid", Report: printer.Filtered(printer.WriteMermaid, display.Sanitize), Only: []string{"check", "explain"}},
 		{Name: "html", Report: printer.Filtered(html.Write, display.Sanitize), Only: []string{"check", "explain", "report merge"}},
 		{Name: "prometheus", Report: printer.Filtered(ci.Prometheus, mask.Text), Only: []string{"explain"}},
-		{Name: CompatibleLint, Report: printer.Filtered(lint.WriteCompatible, display.SanitizeJSON), Only: []string{"lint"}},
+		{Name: lint.CompatibleLint, Report: printer.Filtered(lint.WriteCompatible, display.SanitizeJSON), Only: []string{"lint"}},
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/reporttest"
 )
 
-func render(t *testing.T, format string, d Document, c Context) []byte {
+func render(t *testing.T, format string, d document.Document, c document.Context) []byte {
 	t.Helper()
 	f, err := Lookup(format, d.Command())
 	require.NoError(t, err)
@@ -29,7 +29,7 @@ func generic() []Format {
 	return slices.DeleteFunc(Formats(), func(f Format) bool { return len(f.Only) > 0 })
 }
 
-func limited(n int) Context {
+func limited(n int) document.Context {
 	c := reporttest.Context()
 	c.Style.Limit = n
 	return c
@@ -51,7 +51,7 @@ func FuzzFormats(f *testing.F) {
 	f.Add("]]>", "a\n::error::b")
 	f.Add("\xff\xfe", "\u2028|")
 	f.Fuzz(func(t *testing.T, text, file string) {
-		doc := &reporttest.Report{Base: Base{Name: "check"}}
+		doc := &reporttest.Report{Base: document.Base{Name: "check"}}
 		doc.Add(model.Finding{
 			Rule: "pin/ceiling", Severity: model.Error, Subject: text, Field: text, Message: text, Position: model.Position{File: file, Line: 1},
 			Object: &model.ObjectRef{Kind: text, Namespace: text, Name: text}, Path: []string{text}, Fix: &model.Fix{Description: text},
@@ -93,7 +93,7 @@ func TestFindingNamesItsSubjectOnce(t *testing.T) {
 		{Subject: "File/a/shop.yaml", Message: "a/shop.yaml: no unit reads it"},
 	} {
 		f.Rule, f.Severity = "pin/ceiling", model.Error
-		d := &reporttest.Report{Base: Base{Name: "check"}}
+		d := &reporttest.Report{Base: document.Base{Name: "check"}}
 		d.Add(f)
 		d.Seal()
 		assert.Equal(t, 1, strings.Count(string(render(t, "table", d, limited(0))), "shop"), "alone: %s", f.Message)

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 )
 
 // secretFiles hold a planted value wherever these commands can meet a secret:
@@ -164,7 +164,7 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			var out bytes.Buffer
 			args := append(strings.Fields(line), "-o", format, "-v=9")
 			code := plugin.Main(context.Background(), append([]string{"kubectl-rollout_pin"}, args...), strings.NewReader(""), &out, &out)
-			if broken := line == "lint module" || format == report.CompatibleLint; !broken {
+			if broken := line == "lint module" || format == lint.CompatibleLint; !broken {
 				assert.NotEqual(t, program.ExitFailed, code, "%s\n%s", strings.Join(args, " "), out.String())
 			}
 			p.absentFrom(t, out.String(), strings.Join(args, " "))

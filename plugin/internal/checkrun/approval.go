@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // DefaultApprovalsDir is at the root of the repository, so that deleting a Cluster's folder does not
@@ -64,7 +64,7 @@ func (req *Request) runsFromCommandLine() bool { return req.ApproveArgs != nil }
 
 // addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
 // it refused.
-func (req *Request) addGateNotes(doc *report.Check, c *comparison, evaluation *evaluate.Result) {
+func (req *Request) addGateNotes(doc *check.Check, c *comparison, evaluation *evaluate.Result) {
 	gateResult := evaluation.Gate
 	for _, setting := range req.Policy.deferred {
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")

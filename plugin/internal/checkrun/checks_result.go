@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // groupResult is what one group of `--checks render,lint,explain` found, and what it examined.
@@ -43,7 +43,7 @@ func (o *extraChecks) add(group string, more groupResult) {
 
 // addTo adds the findings that the report does not have yet. Duplicates arise because explain shares
 // rules with check.
-func (o *extraChecks) addTo(doc *report.Check) {
+func (o *extraChecks) addTo(doc *check.Check) {
 	type identity struct {
 		rule, message string
 		object        model.ObjectRef

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // rolloutCoverage says whether the rollout check did its job. An empty report has two possible causes:
@@ -21,7 +21,7 @@ import (
 //	check -f apps       The user named the wrong folder. The check counts as not evaluated.
 //
 // selectorNotes are about flags such as --namespace that match nothing.
-func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
+func (req *Request) rolloutCoverage(doc *check.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
 	compared := input.reported
 	hasVerdicts := !doc.Empty() // Even the verdict "unknown" counts, since it names what it lacks.
 	switch {

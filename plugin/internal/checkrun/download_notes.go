@@ -16,12 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // noteDownloads notes which downloads failed, what version ranges and branches were resolved to, and which
 // hosts were refused.
-func (req *Request) noteDownloads(doc *report.Check, client *fetch.Client, change *pipeline.Change, gaps []evaluate.Gap) {
+func (req *Request) noteDownloads(doc *check.Check, client *fetch.Client, change *pipeline.Change, gaps []evaluate.Gap) {
 	doc.AddNotes(failedDownloadNotes(client.Failures(), gaps))
 
 	addOns := addOnCharts(change)

@@ -13,12 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // forecastDrains reads the workload clusters of --workload, and adds to doc whether the nodes that a
 // rollout removes can be drained. It returns which drains were examined.
-func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result) (coverage.Result, error) {
+func (req *Request) forecastDrains(ctx context.Context, doc *check.Check, input *wholeInput, evaluation *evaluate.Result) (coverage.Result, error) {
 	if req.Workloads == nil {
 		return coverage.Result{}, nil
 	}
@@ -88,7 +89,7 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 		}
 
 		existing := lists.FilterMap(lists.Map(allObjects, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
-		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(unchecked[0].String()), unknownNameAdvice(name, existing))
+		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, display.Clean(unchecked[0].String()), unknownNameAdvice(name, existing))
 	}
 	return nil
 }

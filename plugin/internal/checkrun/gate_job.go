@@ -4,7 +4,7 @@ import (
 	"regexp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 var (
@@ -19,7 +19,7 @@ var (
 
 // excuseFilesOfGateJob keeps the verdict from warning of the gate's own CI job as an unread file. The pull request
 // that adds the gate would otherwise be the first to get that warning.
-func excuseFilesOfGateJob(doc *report.Check, change *pipeline.Change) {
+func excuseFilesOfGateJob(doc *check.Check, change *pipeline.Change) {
 	for i, c := range doc.Changes {
 		if c.PassesUnread && addsOrBelongsToGateJob(c.Name, change.Files[c.Name]) {
 			doc.Changes[i].PassesUnread = false

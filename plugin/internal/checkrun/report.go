@@ -11,16 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // maxNamesInMessage is how many names a note lists.
 const maxNamesInMessage = 5
 
 // newReport builds the report of `check` from the compared input and the verdicts about it.
-func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *report.Check {
+func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *check.Check {
 	options := req.Policy.options
-	doc := report.CheckOf(options.Profile, evaluation)
+	doc := check.Of(options.Profile, evaluation)
 	doc.New = !c.change.HasBase() && !c.baseUnknown
 	doc.BaseRef = req.Policy.baseRef
 	doc.Summary.Read = &c.change.Stats
@@ -67,7 +67,7 @@ func UnreadFileNotes(problems []model.Problem) []model.NotEvaluated {
 			continue // about a kind in a cluster, not a file
 		}
 		n := model.NotEvaluated{ID: "unreadable-file", Because: p.Message, How: p.How}
-		if at := report.Place(p.Position); at != "" {
+		if at := document.Place(p.Position); at != "" {
 			n.Because = at + ": " + p.Message
 		}
 		if n.How == "" {

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // Request describes one change to check. Run does not modify it.
@@ -69,7 +69,7 @@ type Result struct {
 	Change     *pipeline.Change
 	Evaluation *evaluate.Result
 	// Report and Ledger are nil with VerdictsOnly. The ledger has the approvals that the gate saw.
-	Report *report.Check
+	Report *check.Check
 	Ledger *approval.Ledger
 	// EmptyInputNotes are about named inputs that had no object. They are set only with VerdictsOnly.
 	EmptyInputNotes []model.NotEvaluated

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Selector is a flag that limits a run to some objects, such as --namespace.
@@ -63,9 +63,9 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		switch {
 		case len(hiddenChanges) == 0: // Only objects such as health checks change, so the note is enough.
 		case req.VerdictsOnly:
-			return nil, fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hiddenChanges[0]), how)
+			return nil, fmt.Errorf("%s, and hides the change of %s: %s", problem, display.Clean(hiddenChanges[0]), how)
 		case req.Policy.IsGated():
-			return nil, fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hiddenChanges[0]), how)
+			return nil, fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, display.Clean(hiddenChanges[0]), how)
 		}
 		notes = append(notes, model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}

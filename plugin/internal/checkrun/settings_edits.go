@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -94,7 +94,7 @@ func (p Policy) changesApprovalsDir() bool {
 func (p Policy) withoutWarningsThatBlockRepair(ctx context.Context, warnings []model.Finding) []model.Finding {
 	var kept []model.Finding
 	for _, warning := range warnings {
-		failsRun := report.Context{FailOn: p.options.FailOn}.Fails(&warning)
+		failsRun := document.Context{FailOn: p.options.FailOn}.Fails(&warning)
 		if failsRun && p.isRepaired(ctx, warning.Subject) {
 			fmt.Fprintf(p.revisions.Log, "warning: the change repairs the setting %s, so review its new value\n", warning.Subject)
 			continue

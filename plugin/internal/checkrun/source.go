@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // Source says where the two sides of a change come from: the base, and the state that replaces it. It
@@ -17,7 +17,7 @@ type Source interface {
 	// compare renders both sides, and computes the change between them. Only reader.read calls it.
 	compare(context.Context, reader) (*comparison, error)
 	// finish adds to a complete report what only this source knows.
-	finish(*Request, *report.Check, *comparison, *evaluate.Result)
+	finish(*Request, *check.Check, *comparison, *evaluate.Result)
 }
 
 // comparison is the result of Source.compare.

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // History renders the past commits of a folder, so that each can be checked as if it were a pull request
@@ -155,4 +155,4 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 }
 
 // finish implements Source. A commit has nothing to add to the report.
-func (*Commit) finish(*Request, *report.Check, *comparison, *evaluate.Result) {}
+func (*Commit) finish(*Request, *check.Check, *comparison, *evaluate.Result) {}

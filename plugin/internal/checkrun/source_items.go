@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // GiveBase tells the user of the KRM function how to name a base.
@@ -87,7 +87,7 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 }
 
 // finish notes a missing base, even if the items have no pool that would need one.
-func (Items) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
+func (Items) finish(_ *Request, doc *check.Check, c *comparison, _ *evaluate.Result) {
 	if c.baseUnknown {
 		doc.Merge(model.Result{NotEvaluated: []model.NotEvaluated{noBaseNote}})
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // poolsInWrongNamespace finds a pool without a namespace that looks new only because --namespace is missing or
@@ -59,7 +59,7 @@ func wrongNamespaceProblem(o *model.Object, others []string) model.Problem {
 	return model.Problem{
 		Position: o.At(o.Get("metadata", "name")),
 		Evidence: "input",
-		Message: report.Clean(fmt.Sprintf("%s %s has no namespace, so it would be created in namespace %s, but the cluster has an object of that name in %s",
+		Message: display.Clean(fmt.Sprintf("%s %s has no namespace, so it would be created in namespace %s, but the cluster has an object of that name in %s",
 			o.Kind, o.Name, o.Namespace, lists.JoinAtMost(others, maxNamesInMessage))),
 		How: shell.Command("pass --namespace %s", others[0]) + ", or set metadata.namespace if you want to create a new object",
 	}

@@ -7,14 +7,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // pathSource is the common part of the Sources whose input is named with --filename or --kustomize.
 type pathSource struct{}
 
 // finish logs hints for a user who may have named the wrong paths.
-func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
+func (pathSource) finish(req *Request, doc *check.Check, _ *comparison, evaluation *evaluate.Result) {
 	looksBeyondSelection := req.Policy.isApproveCommand && len(req.Selectors) > 0 // It judges a named release whole.
 
 	// Without findings, some output formats are empty, and would not say why no pool was examined.

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // Controller asks Flux or Argo CD what it is about to apply.
@@ -111,7 +111,7 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 
 // finish completes the report, and masks the secret values that the sync replaces. The report would
 // otherwise print them as old values.
-func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
+func (s *Sync) finish(_ *Request, doc *check.Check, c *comparison, _ *evaluate.Result) {
 	doc.AddNotes(s.plan.Notes)
 	doc.Seal() // counts the findings, and decides the verdict
 	s.plan.ConcealReplaced(c.change, s.recordSecret)

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // suppressions decides which findings about a change are suppressed. The evaluation and the report must
@@ -53,7 +53,7 @@ func (s suppressions) mark(findings []*model.Finding) {
 
 // applySuppressions marks the findings that an annotation, comment, setting or baseline suppresses, and
 // masks secrets.
-func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, extra extraChecks) error {
+func (req *Request) applySuppressions(doc *check.Check, change *pipeline.Change, extra extraChecks) error {
 	pipeline.AssignFindings(doc.Findings(), change.Scopes...) // those that were added after the gate, as for drains
 	s := req.newSuppressions(change, extra)
 	if err := req.Suppressions.ApplyKeepingPaths(doc, s.inputs()); err != nil {

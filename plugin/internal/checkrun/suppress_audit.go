@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // audit catches a pull request that suppresses its own failing findings. It clears the marks of
@@ -81,7 +81,7 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 		return false
 	}
 	// Audit every failing finding, or a change could excuse its own errors without an approval.
-	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
+	return document.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
 }
 
 // trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.

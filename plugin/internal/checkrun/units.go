@@ -9,13 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // reportedUnits returns the report's list of HelmReleases, Kustomizations, folders of manifests and other
 // units. It says which of them change, and which could not be rendered. Each gap is an unrendered part of
 // a unit, such as a chart that was not downloaded. A gap blocks if it may hide a rollout.
-func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
+func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []check.Unit {
 	gapsByUnit := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range gaps {
 		if isApplied(g.Unit) || g.Blocks() {
@@ -26,7 +26,7 @@ func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
 	// OtherSide links the versions of a unit before (Base) and after (Head) the change.
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.OtherSide == nil })
 
-	var entries []report.Unit
+	var entries []check.Unit
 	for _, u := range targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)) {
 		gapsOfBothSides := slices.Concat(gapsByUnit[u], gapsByUnit[u.OtherSide])
 		if !isListed(u, gapsOfBothSides) {
@@ -53,23 +53,23 @@ func isListed(u *targets.Unit, gaps []evaluate.Gap) bool {
 func isApplied(u *targets.Unit) bool { return !u.NotApplied }
 
 // joinEqualEntries lists the plain manifests of one folder as one unit, which is changed if any of them is.
-func joinEqualEntries(entries []report.Unit) []report.Unit {
-	ignoringChanged := func(u report.Unit) report.Unit {
+func joinEqualEntries(entries []check.Unit) []check.Unit {
+	ignoringChanged := func(u check.Unit) check.Unit {
 		u.Changed = false
 		return u
 	}
 
-	var out []report.Unit
+	var out []check.Unit
 	for _, group := range lists.GroupBy(entries, ignoringChanged) {
 		joined := group[0]
-		joined.Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
+		joined.Changed = slices.ContainsFunc(group, func(u check.Unit) bool { return u.Changed })
 		out = append(out, joined)
 	}
 	return out
 }
 
 // unitEntry returns the report's entry for a unit.
-func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
+func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) check.Unit {
 	entry := renderState(u, gaps, change)
 	entry.Kind = u.Kind
 	entry.Namespace = u.Namespace
@@ -85,12 +85,12 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) re
 
 // renderState returns the flags of a unit's entry. Skipped means that what was not rendered was left out
 // on purpose, or cannot affect machines. Without a base to compare with, only rendered output counts as changed.
-func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
+func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) check.Unit {
 	if len(gaps) == 0 {
 		if u.Pending { // Its output was not needed.
-			return report.Unit{Changed: u.Changed() && change.HasBase(), Skipped: true}
+			return check.Unit{Changed: u.Changed() && change.HasBase(), Skipped: true}
 		}
-		return report.Unit{Changed: u.Changed(), Rendered: true}
+		return check.Unit{Changed: u.Changed(), Rendered: true}
 	}
 
 	gap := mainGap(gaps)
@@ -100,11 +100,11 @@ func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) 
 	onlyRenderedPartChanges := u.Changed() && gapIsHarmless && isPartlyRendered
 	switch {
 	case onlyRenderedPartChanges:
-		return report.Unit{Changed: true, Rendered: true, Skipped: excludedByUser}
+		return check.Unit{Changed: true, Rendered: true, Skipped: excludedByUser}
 	case gap.Changed && change.HasBase():
-		return report.Unit{Changed: true, Skipped: excludedByUser || !gap.Blocks()}
+		return check.Unit{Changed: true, Skipped: excludedByUser || !gap.Blocks()}
 	}
-	return report.Unit{Skipped: excludedByUser}
+	return check.Unit{Skipped: excludedByUser}
 }
 
 // mainGap returns the first gap that may hide a rollout, or else the first of all.

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // wholeInput answers questions that the first comparison cannot, because that skipped the unchanged units
@@ -113,9 +113,9 @@ func unknownNameAdvice(name string, existing []string) string {
 	if len(existing) == 0 {
 		return "correct the flag, or remove it"
 	}
-	text := "the input has " + report.Clean(lists.JoinAtMost(existing, shown))
+	text := "the input has " + display.Clean(lists.JoinAtMost(existing, shown))
 	if near, ok := model.ClosestWord(name, existing); ok && len(existing) > shown {
-		text += "; did you mean " + report.Clean(near) + "?"
+		text += "; did you mean " + display.Clean(near) + "?"
 	}
 	return text
 }

@@ -15,8 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
 )
 
 // ContextFailure is a cluster that could not be read.
@@ -26,7 +27,7 @@ type ContextFailure struct {
 }
 
 // Contexts makes one report for the clusters of several kubeconfig contexts. It does not split them into shards.
-func Contexts(ctx context.Context, request Request, contexts []string) (*report.Explain, []ContextFailure, error) {
+func Contexts(ctx context.Context, request Request, contexts []string) (*explain.Explain, []ContextFailure, error) {
 	req := request.withDefaults()
 	explanations, failures := explainContexts(ctx, req, contexts)
 	merged, err := mergeReports(req, explanations)
@@ -38,7 +39,7 @@ func Contexts(ctx context.Context, request Request, contexts []string) (*report.
 	doc := merged.doc
 	for _, failure := range failures {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
-			ID:      report.UnreachableContext,
+			ID:      document.UnreachableContext,
 			Because: "context " + failure.Context + " could not be read: " + failure.Err.Error(),
 			How:     "check access to the cluster, or remove the context from --contexts",
 		})
@@ -86,7 +87,7 @@ func explainContexts(ctx context.Context, req *Request, contexts []string) ([]ex
 // mergeReports makes one report. Suppressions are applied per cluster, because pools of two clusters may
 // have the same name.
 func mergeReports(req *Request, explanations []explanation) (finishedReport, error) {
-	all := &report.Explain{At: req.Now, Table: req.Table, Contexts: true, Read: &model.ReadStats{}, Shard: req.Shard}
+	all := &explain.Explain{At: req.Now, Table: req.Table, Contexts: true, Read: &model.ReadStats{}, Shard: req.Shard}
 	clustersLackingName := map[poolname.Ref]int{}
 	var findingsByCluster [][]model.Finding
 	undecidedStates := 0
@@ -110,7 +111,7 @@ func mergeReports(req *Request, explanations []explanation) (finishedReport, err
 		findingsByCluster = append(findingsByCluster, doc.Result.Findings)
 	}
 
-	all.Result.Findings = report.Agreed(findingsByCluster)
+	all.Result.Findings = merge.Agreed(findingsByCluster)
 	slices.SortStableFunc(all.Pools, comparePools)
 	slices.SortStableFunc(all.ClusterPools, func(a, b *pools.Pool) int { return a.Compare(b) })
 	return finishedReport{doc: all, undecidedStates: undecidedStates}, notInAnyClusterError(clustersLackingName, len(findingsByCluster))

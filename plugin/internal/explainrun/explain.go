@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // explanation is the result of the explaining stage: the selected pools with their state, health and findings.
@@ -23,7 +23,7 @@ type explanation struct {
 	nodePools       []*nodepool.Pool
 	clusterAPIPools []*pools.Pool
 	// rows replace both lists of pools if only a table is printed.
-	rows report.Rows
+	rows explain.Rows
 	// emptyClusters has the health of the named clusters that have no pool.
 	emptyClusters []*health.Report
 	// stuckClusters has the health of the other clusters without a pool, if they are Stuck in deletion.

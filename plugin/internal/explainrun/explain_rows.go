@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // needsOnlyRows reports whether the output is a plain table of several pools, and no later stage needs
@@ -26,10 +26,10 @@ func needsOnlyRows(req *Request, selected selection) bool {
 
 // explainAsRows explains the pools but keeps only their table rows, to save memory in a large fleet.
 // completeHealth is called for each pool before its row is made.
-func explainAsRows(detail Detail, selected selection, completeHealth func(*health.Report)) report.Rows {
+func explainAsRows(detail Detail, selected selection, completeHealth func(*health.Report)) explain.Rows {
 	tuner := newGCTuner(selected.count())
-	rows := report.RowMaker{
-		Rows:    make(report.Rows, selected.count()),
+	rows := explain.RowMaker{
+		Rows:    make(explain.Rows, selected.count()),
 		Reasons: detail == RowsWithReasons,
 	}
 

@@ -13,12 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // finishedReport is the result of the reporting stage.
 type finishedReport struct {
-	doc *report.Explain
+	doc *explain.Explain
 	// undecidedStates counts the pools that --state has left out, although they may be in such a state.
 	undecidedStates int
 }
@@ -58,9 +57,9 @@ func finalReport(req *Request, explained explanation) (finishedReport, error) {
 }
 
 // buildReport returns the report of all explained pools, with notes about what was not examined.
-func buildReport(req *Request, explained explanation) *report.Explain {
+func buildReport(req *Request, explained explanation) *explain.Explain {
 	snapshot := explained.scope.snapshot
-	doc := &report.Explain{
+	doc := &explain.Explain{
 		At:           req.Now,
 		Table:        req.Table,
 		Past:         req.History,

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -26,7 +26,7 @@ type Request struct {
 	Selection Selection
 	Filter    Filter
 	// Shard is nil for the whole fleet.
-	Shard *report.Shard
+	Shard *explain.Shard
 
 	// Now is the time from which ages are computed. Dated is true if the user set it with --now.
 	Now   time.Time
@@ -48,7 +48,7 @@ type Request struct {
 	LiveView bool
 	// Wide is true if a report lists all that is abnormal in each pool.
 	Wide         bool
-	Table        report.Table
+	Table        explain.Table
 	Suppressions suppression.Options
 	// Log gets progress messages, and notes about the filter. It may be nil.
 	Log io.Writer

@@ -6,12 +6,12 @@ import (
 	"runtime/debug"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // Answer is the outcome of Run.
 type Answer struct {
-	Report *report.Explain
+	Report *explain.Explain
 	// WhyEmpty is a sentence for a report without pools.
 	WhyEmpty string
 	// OnlyManifests is true if no pool of the files was read from a cluster.

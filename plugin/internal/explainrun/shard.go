@@ -12,14 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // shardFilter decides what belongs to one shard of --shard. All objects of a cluster are in the same
 // shard, which depends only on the cluster's name and the number of shards.
 type shardFilter struct {
-	report.Shard
+	explain.Shard
 	// controlPlaneNamespaces are those of hosted control planes, which belong to their HostedCluster's shard.
 	controlPlaneNamespaces map[string]bool
 	// knownClusters has the namespace and name of each live cluster, and is nil for files. Pools of
@@ -27,7 +27,7 @@ type shardFilter struct {
 	knownClusters map[types.NamespacedName]bool
 }
 
-func newShardFilter(shard report.Shard, hostedClusters []*model.Object) *shardFilter {
+func newShardFilter(shard explain.Shard, hostedClusters []*model.Object) *shardFilter {
 	filter := &shardFilter{Shard: shard, controlPlaneNamespaces: map[string]bool{}}
 	for _, o := range hostedClusters {
 		filter.controlPlaneNamespaces[nodepool.ControlPlaneNamespace(o.Namespace, o.Name)] = true
@@ -79,7 +79,7 @@ func clusterNameOf(o *model.Object) string {
 
 // readShard lists the names of the clusters in some namespaces (nil for all). It returns the shard's
 // filter, and the namespaces in which the shard has clusters.
-func readShard(ctx context.Context, c *source.Cluster, shard report.Shard, namespaces []string) (*shardFilter, []string, error) {
+func readShard(ctx context.Context, c *source.Cluster, shard explain.Shard, namespaces []string) (*shardFilter, []string, error) {
 	clusters, err := live.ClusterNames(ctx, c, namespaces)
 	if err != nil {
 		return nil, nil, err

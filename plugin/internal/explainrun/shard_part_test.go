@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // TestShardsAreStable: reports of one run may be made by several versions, so that a
@@ -15,7 +15,7 @@ func TestShardsAreStable(t *testing.T) {
 	count := map[int]int{}
 	shardOf := func(name string) int {
 		for i := 1; ; i++ {
-			if (&shardFilter{Shard: report.Shard{Index: i, Of: 20}}).includesCluster("clusters", name) {
+			if (&shardFilter{Shard: explain.Shard{Index: i, Of: 20}}).includesCluster("clusters", name) {
 				return i
 			}
 		}

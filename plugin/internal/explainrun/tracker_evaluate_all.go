@@ -6,8 +6,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // evaluateAll replaces all that the tracker knows about the pools, from the latest listing. Full
@@ -50,7 +50,7 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 // mergeGlobalFindings returns each finding of the batches once.
 func mergeGlobalFindings(findingsByBatch [][]model.Finding) []model.Finding {
 	// A finding about the settings, such as an unused suppression, holds only if all batches agree.
-	agreed := report.Agreed(findingsByBatch)
+	agreed := merge.Agreed(findingsByBatch)
 	// The Cluster objects are in every batch, and so are the findings about them.
 	duplicates := lists.GroupBy(agreed, func(f model.Finding) string { return f.Fingerprint() })
 	return lists.Map(duplicates, func(same []model.Finding) model.Finding { return same[0] })

@@ -6,7 +6,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // watchNote returns a warning that watches are impossible or throttled, each only once.
@@ -49,5 +49,5 @@ func watchAdvice(failure error) string {
 	case apierrors.IsForbidden(failure):
 		return "check that the role grants the verb watch, as the roles in gitops/rbac do"
 	}
-	return report.Clean(failure.Error())
+	return display.Clean(failure.Error())
 }

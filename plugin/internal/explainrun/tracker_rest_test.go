@@ -22,8 +22,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // timeTravel is an exporter's tracker whose clock the test sets, on a server with watches.
@@ -241,7 +241,7 @@ func TestAnEditedBaselineReachesAllPools(t *testing.T) {
 	w.server.Add(t, fmt.Sprintf(restingPool, "east", "", ""))
 	file := filepath.Join(t.TempDir(), "baseline.yaml")
 	write := func(entries string) {
-		require.NoError(t, os.WriteFile(file, []byte("{apiVersion: "+report.APIVersion+", kind: Baseline, entries: ["+entries+"]}"), 0o600))
+		require.NoError(t, os.WriteFile(file, []byte("{apiVersion: "+document.APIVersion+", kind: Baseline, entries: ["+entries+"]}"), 0o600))
 	}
 	write("")
 	w.req.Suppressions.Baseline = file

@@ -9,7 +9,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"golang.org/x/term"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // progressDelay is how long a read may take before progress is shown.
@@ -33,7 +33,7 @@ func NewProgress(w io.Writer, text string) *Progress {
 	if !ok || !term.IsTerminal(int(file.Fd())) {
 		return p
 	}
-	p.timer = time.AfterFunc(progressDelay, func() { p.show(w, report.Clean(text)) })
+	p.timer = time.AfterFunc(progressDelay, func() { p.show(w, display.Clean(text)) })
 	return p
 }
 

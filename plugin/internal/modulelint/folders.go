@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -35,8 +35,8 @@ func hasModuleFiles(tree *module.Tree) bool {
 }
 
 // Report combines the results of modules into one report.
-func Report(modules []*Module) *report.Lint {
-	doc := &report.Lint{}
+func Report(modules []*Module) *lint.Lint {
+	doc := &lint.Lint{}
 	doc.Name = "lint"
 	reported := map[string]bool{}
 	for _, m := range modules {

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Linter holds the options for finding and linting pool modules (Terraform modules that implement a
@@ -80,7 +80,7 @@ func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 		l.logRuntimeFallback(m)
 		var notPool NoPoolError
 		if l.Recursive && errors.As(m.Err, &notPool) {
-			fmt.Fprintln(l.Log, report.Clean(notPool.reason()))
+			fmt.Fprintln(l.Log, display.Clean(notPool.reason()))
 			continue
 		}
 		failures = errors.Join(failures, m.Err)
@@ -177,7 +177,7 @@ func hasTofuFiles(t *module.Tree) bool {
 
 func (l Linter) logRuntimeFallback(m *Module) {
 	if m.Err == nil && m.Loaded.Runtime != l.Runtime {
-		fmt.Fprintf(l.Log, "%s: read as %s, because the module has no files for %s\n", report.Clean(m.Name()), m.Loaded.Runtime, l.Runtime)
+		fmt.Fprintf(l.Log, "%s: read as %s, because the module has no files for %s\n", display.Clean(m.Name()), m.Loaded.Runtime, l.Runtime)
 	}
 }
 

@@ -9,17 +9,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 )
 
 // AddTo adds the module's results to a report. It skips the findings in reported and adds its own,
 // because two modules that call the same module find the same problems in it.
-func (m *Module) AddTo(doc *report.Lint, reported map[string]bool) {
+func (m *Module) AddTo(doc *lint.Lint, reported map[string]bool) {
 	unevaluatedRules := 0
 	for _, n := range m.Result.NotEvaluated {
 		unevaluatedRules += len(n.Rules)
 	}
-	doc.Modules = append(doc.Modules, report.LintModule{Dir: m.Name(), Runtime: string(m.Loaded.Runtime), Unknown: unevaluatedRules})
+	doc.Modules = append(doc.Modules, lint.Module{Dir: m.Name(), Runtime: string(m.Loaded.Runtime), Unknown: unevaluatedRules})
 	newFindings := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f model.Finding) bool { return reported[findingKey(f)] })
 	for _, f := range newFindings {
 		reported[findingKey(f)] = true

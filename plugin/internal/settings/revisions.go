@@ -12,8 +12,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -121,7 +121,7 @@ func (r *Revisions) WarnOfSkipped(what string, problem error) {
 
 func (r *Revisions) warnOnce(text string) {
 	if _, seen := r.warned.LoadOrStore(text, true); !seen {
-		fmt.Fprintln(r.Log, report.Clean(text))
+		fmt.Fprintln(r.Log, display.Clean(text))
 	}
 }
 
@@ -162,7 +162,7 @@ func describeInvalidFile(name string, usable *config.Loaded, skippedKeys []strin
 		consequences = append(consequences, "its invalid settings ("+lists.JoinAtMost(ignored, maxKeys)+") were ignored")
 	}
 	consequence := cmp.Or(strings.Join(consequences, ", and "), "only its valid settings apply")
-	return report.Clean(fmt.Sprintf("%s is not valid in the base revision, so %s. The first problem is in %v", name, consequence, err))
+	return display.Clean(fmt.Sprintf("%s is not valid in the base revision, so %s. The first problem is in %v", name, consequence, err))
 }
 
 // usesStrictestValue reports whether the limit with this key has its strictest value. A limit in broken YAML may have

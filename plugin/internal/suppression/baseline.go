@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 const maxBaselineBytes = 64 << 20
@@ -35,7 +35,7 @@ const marker = "# Keep this line: each entry covers only what was reported."
 func isAboutRollout(e suppress.BaselineEntry) bool { return gate.Enforces(e.Rule) }
 
 func formatBaseline(entries []suppress.BaselineEntry) ([]byte, error) {
-	data, err := sigsyaml.Marshal(baselineFile{report.APIVersion, "Baseline", entries})
+	data, err := sigsyaml.Marshal(baselineFile{document.APIVersion, "Baseline", entries})
 	if err != nil {
 		return nil, fmt.Errorf("encode baseline: %w", err)
 	}
@@ -97,7 +97,7 @@ func decodeBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) 
 	if err != nil {
 		return nil, fmt.Errorf("baseline %w", err)
 	}
-	if file.APIVersion != report.APIVersion || file.Kind != "Baseline" {
+	if file.APIVersion != document.APIVersion || file.Kind != "Baseline" {
 		return nil, fmt.Errorf("baseline %s: it is of kind %q, apiVersion %q: write it with --write-baseline", name, file.Kind, file.APIVersion)
 	}
 	hasMarker := bytes.Contains(data, []byte(marker))

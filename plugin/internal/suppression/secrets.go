@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -41,7 +41,7 @@ type secretPaths map[string]string
 func (p secretPaths) masked(path string) string { return cmp.Or(p[path], path) }
 
 // secretPathsOf takes a report whose messages are masked already, and masks the findings' fields in the same way.
-func (o Options) secretPathsOf(doc report.Document, in RunInputs) secretPaths {
+func (o Options) secretPathsOf(doc document.Document, in RunInputs) secretPaths {
 	findings := doc.Findings()
 	secrets := new(mask.Secrets)
 	redacted := lists.Filter(findings, func(f *model.Finding) bool { return strings.Contains(f.Message, mask.Redacted) })
@@ -62,7 +62,7 @@ func (o Options) secretPathsOf(doc report.Document, in RunInputs) secretPaths {
 
 // MaskPaths hides secret keys in the fields and subjects of findings. It comes after all suppressions,
 // because the fingerprints in a baseline cover the original paths.
-func (o Options) MaskPaths(doc report.Document, in RunInputs) {
+func (o Options) MaskPaths(doc document.Document, in RunInputs) {
 	paths := o.secretPathsOf(doc, in)
 	if len(paths) == 0 {
 		return

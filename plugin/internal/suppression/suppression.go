@@ -15,6 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -92,7 +94,7 @@ func (in RunInputs) With(more RunInputs) RunInputs {
 // Apply marks the findings that the user has accepted in a baseline, an annotation, a comment or the
 // settings. It adds findings about the suppressions themselves, such as one that has expired or is unused.
 // It also masks secrets, because every command calls it with the objects that it evaluated.
-func (o Options) Apply(doc report.Document, in RunInputs) error {
+func (o Options) Apply(doc document.Document, in RunInputs) error {
 	if err := o.ApplyKeepingPaths(doc, in); err != nil {
 		return err
 	}
@@ -101,7 +103,7 @@ func (o Options) Apply(doc report.Document, in RunInputs) error {
 }
 
 // ApplyKeepingPaths is Apply for a caller that still needs the findings' fingerprints, and then calls MaskPaths.
-func (o Options) ApplyKeepingPaths(doc report.Document, in RunInputs) error {
+func (o Options) ApplyKeepingPaths(doc document.Document, in RunInputs) error {
 	suppressor, err := o.Suppressor(doc.Command(), in)
 	if err != nil {
 		return err
@@ -124,7 +126,7 @@ func (o Options) ApplyKeepingPaths(doc report.Document, in RunInputs) error {
 // addUnexplainedSymptoms restores findings that were withheld. A report normally shows a cause, and hides
 // the findings that follow from it. If the user suppresses all causes of such a symptom, nothing would
 // mention it, so it is added as an info. With --write-baseline, every cause is about to be suppressed.
-func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress.Suppressor, symptoms []symptom.Symptom) {
+func (o Options) addUnexplainedSymptoms(doc document.Document, suppressor suppress.Suppressor, symptoms []symptom.Symptom) {
 	var causes []*model.Finding
 	for _, withheld := range symptoms {
 		for i := range withheld.Causes {
@@ -161,7 +163,7 @@ func (o Options) LoadedSuppressor(command string, in RunInputs) suppress.Suppres
 }
 
 // writeBaseline writes the findings of doc to the baseline file, and suppresses them in this run too.
-func (o Options) writeBaseline(doc report.Document, suppressor suppress.Suppressor, paths secretPaths) error {
+func (o Options) writeBaseline(doc document.Document, suppressor suppress.Suppressor, paths secretPaths) error {
 	entries := suppressor.NewBaseline(doc.Findings())
 	for i, e := range entries {
 		entries[i].Subject = mask.Text(paths.masked(e.Subject)) // An entry matches by its fingerprint.
@@ -175,7 +177,7 @@ func (o Options) writeBaseline(doc report.Document, suppressor suppress.Suppress
 	}
 	suppressor.Baseline = entries
 	suppressor.Apply(doc.Findings())
-	fmt.Fprintf(o.Log, "wrote %d baseline entries to %s\n", len(entries), report.Clean(o.WriteBaseline))
+	fmt.Fprintf(o.Log, "wrote %d baseline entries to %s\n", len(entries), display.Clean(o.WriteBaseline))
 	return nil
 }
 

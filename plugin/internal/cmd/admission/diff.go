@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 type admissionDiffOptions struct{ *cli.Shared }
@@ -68,7 +68,7 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 		} else {
 			anyDiffers = true
 		}
-		fmt.Fprintf(o.Out, "%s: %s\n", report.Clean(obj.Name), strings.Join(lines, "\n  "))
+		fmt.Fprintf(o.Out, "%s: %s\n", display.Clean(obj.Name), strings.Join(lines, "\n  "))
 	}
 	if !anyInstalled {
 		fmt.Fprintln(o.Out, "No policy is installed. To install the default policy, run: kubectl rollout-pin admission print | kubectl apply -f -")
@@ -100,7 +100,7 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	catalog := policy.Catalog(installedOptions)
 	i := slices.IndexFunc(catalog, func(p policy.Policy) bool { return p.ObjectName() == obj.Name })
 	if i < 0 {
-		return []string{"this version of the plugin has no such policy; unless a newer version installed it, delete it in the cluster that you compared", report.Clean(shell.Command("kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding %s", obj.Name))}, nil
+		return []string{"this version of the plugin has no such policy; unless a newer version installed it, delete it in the cluster that you compared", display.Clean(shell.Command("kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding %s", obj.Name))}, nil
 	}
 
 	current := catalog[i]
@@ -158,6 +158,6 @@ func specDifferences(installed *model.Object, generated any) ([]string, error) {
 		return nil, fmt.Errorf("encode a policy: %w", err)
 	}
 	return lists.Map(engine.Differences("spec", actual, expected["spec"]), func(d engine.Difference) string {
-		return installed.Kind + " " + report.Clean(d.Path)
+		return installed.Kind + " " + display.Clean(d.Path)
 	}), nil
 }

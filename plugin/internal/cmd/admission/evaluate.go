@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // evaluateObject predicts the API server's answer to applying obj on top of base, and sets that beside
@@ -83,7 +83,7 @@ func (c objectChange) requireAPIVersion(version string) error {
 	for _, obj := range []*model.Object{c.after, c.before} {
 		if obj != nil && obj.Version() != version {
 			return fmt.Errorf("%s: %s is %s, but the policies see the converted object: give it as %s",
-				report.Place(obj.At(obj.Value)), report.About(obj.Ref(), ""), obj.Version(), version)
+				document.Place(obj.At(obj.Value)), document.About(obj.Ref(), ""), obj.Version(), version)
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/discovery"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // servedAPIs knows in which versions a cluster serves its resources. The API server accepts
@@ -72,14 +72,14 @@ func (s *servedAPIs) unenforcedWarnings(installed *model.Object) ([]string, erro
 		case len(versions) == 0:
 			missing = append(missing, resource.String())
 		case wanted != "*" && !slices.Contains(versions, wanted):
-			wrongVersion = append(wrongVersion, report.Clean(fmt.Sprintf("not enforced for %s: the policy reads %s, and the cluster serves only %s", resource, wanted, strings.Join(versions, ", "))))
+			wrongVersion = append(wrongVersion, display.Clean(fmt.Sprintf("not enforced for %s: the policy reads %s, and the cluster serves only %s", resource, wanted, strings.Join(versions, ", "))))
 		}
 	}
 	switch {
 	case len(wrongVersion) > 0:
 		return append(wrongVersion, "upgrade Cluster API to 1.11 or later; until then only `check` and preflight Jobs protect these objects"), nil
 	case len(missing) == len(rules):
-		return []string{report.Clean("not enforced: the cluster has no " + strings.Join(missing, " or "))}, nil
+		return []string{display.Clean("not enforced: the cluster has no " + strings.Join(missing, " or "))}, nil
 	}
 	return nil, nil
 }

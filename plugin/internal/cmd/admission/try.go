@@ -19,7 +19,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -204,16 +205,16 @@ func (o *admissionTestOptions) coveredResources() string {
 
 func (o *admissionTestOptions) print(results []objectResult) error {
 	if o.output == "json" {
-		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "AdmissionTest", "items": results})
+		return o.JSON(map[string]any{"apiVersion": document.APIVersion, "kind": "AdmissionTest", "items": results})
 	}
 	for _, result := range results {
 		verdict := "accepts"
 		if result.Refused {
 			verdict = "refuses"
 		}
-		fmt.Fprintf(o.Out, "The API server %s %s\n", verdict, report.About(result.Object, ""))
+		fmt.Fprintf(o.Out, "The API server %s %s\n", verdict, document.About(result.Object, ""))
 		for _, m := range result.Messages {
-			fmt.Fprintf(o.Out, "  %s\n", report.Clean(m))
+			fmt.Fprintf(o.Out, "  %s\n", display.Clean(m))
 		}
 		if len(result.Rules) == 0 {
 			continue
@@ -222,7 +223,7 @@ func (o *admissionTestOptions) print(results []objectResult) error {
 		w := printers.GetNewTabWriter(&table)
 		fmt.Fprintln(w, "\n  RULE\tSUBJECT\tADMISSION\tCHECK\tWHY THEY DIFFER")
 		for _, r := range result.Rules {
-			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, report.Clean(r.Subject), foundText(r.Admission), foundText(r.Check), r.Because)
+			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, display.Clean(r.Subject), foundText(r.Admission), foundText(r.Check), r.Because)
 		}
 		if err := w.Flush(); err != nil {
 			return err

@@ -20,8 +20,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // approveOptions are the flags of `approve`.
@@ -250,7 +250,7 @@ type gateRun struct {
 	checkrun.Request
 	ledger *approval.Ledger
 	// report and managementClusters are empty if no change is compared.
-	report             *report.Check
+	report             *check.Check
 	managementClusters []*approval.Matcher
 	// preflights are the repository's hooks for Argo CD.
 	preflights argoPreflights

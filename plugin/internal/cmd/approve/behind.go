@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -16,6 +16,6 @@ func adviceIfBehind(ctx context.Context, run *gateRun, baseRef string) string {
 	if !isRange || !comparesChange || !source.Ahead(ctx, run.Policy.Repository(), target) {
 		return ""
 	}
-	return report.Clean("Your branch is behind " + target + ", so CI may see pools that this branch lacks. If CI asks for an approval, merge " +
+	return display.Clean("Your branch is behind " + target + ", so CI may see pools that this branch lacks. If CI asks for an approval, merge " +
 		target + " into your branch or rebase onto it, and run this command again.")
 }

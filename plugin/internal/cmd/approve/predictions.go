@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // planPredictions plans an entry for each error whose rule the arguments name. It accepts no other error,
@@ -169,7 +169,7 @@ func approvedObjects(run *gateRun, plan approvalPlan) map[model.Reference]bool {
 // describeFinding returns a line for a finding, and one for each further refusal that was joined to it.
 func describeFinding(f *model.Finding) []string {
 	describe := func(at model.Position, message string) string {
-		parts := []string{report.Place(at), f.Rule, "", message}
+		parts := []string{document.Place(at), f.Rule, "", message}
 		if o := f.Object; o != nil && !wording.Mentions(message, o.Kind+" "+o.Name) && !wording.Mentions(message, wording.Object(o.Kind, o.Namespace, o.Name)) {
 			parts[2] = f.Object.Kind + " " + f.Object.Name
 		}

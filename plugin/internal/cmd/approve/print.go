@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 const maxListedLines = 15
@@ -52,13 +52,13 @@ func (o *approveOptions) writeList(w io.Writer, heading string, lines []string) 
 	}
 	fmt.Fprint(w, feed.WrapLine(w, heading))
 	for _, line := range lines {
-		fmt.Fprint(w, feed.WrapLine(w, "  "+report.Clean(line)))
+		fmt.Fprint(w, feed.WrapLine(w, "  "+display.Clean(line)))
 	}
 }
 
 // warn writes a paragraph to standard error.
 func (o *approveOptions) warn(text string) {
-	fmt.Fprint(o.ErrOut, feed.WrapLine(o.ErrOut, report.Clean(text)))
+	fmt.Fprint(o.ErrOut, feed.WrapLine(o.ErrOut, display.Clean(text)))
 }
 
 func describeRecord(r approvalRecord) string {

@@ -16,7 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // The author may be able to render a release that CI cannot, and the two then ask for different approvals:
@@ -93,7 +94,7 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 
 // mustReachCI also selects the warnings that fail the check because of the setting failOn.
 func (run *gateRun) mustReachCI(f *model.Finding) bool {
-	return failsDespiteApproval(f) || !gate.Approvable(f.Rule) && report.Context{FailOn: run.report.FailOn}.Fails(f)
+	return failsDespiteApproval(f) || !gate.Approvable(f.Rule) && document.Context{FailOn: run.report.FailOn}.Fails(f)
 }
 
 // hidesFailureFromCI reports whether the author's report has a failure that CI lacks, such as a skipped minor
@@ -165,7 +166,7 @@ func (o *approveOptions) printRenderedReleases(run *gateRun) {
 		effects = []string{"nothing rolls"}
 	}
 	heading := "With " + lists.JoinAtMost(run.releases.rendered, cli.DefaultLimit) + " rendered here, the change has this effect:"
-	o.printList(report.Clean(run.Mask(heading)), lists.Map(effects, run.Mask))
+	o.printList(display.Clean(run.Mask(heading)), lists.Map(effects, run.Mask))
 }
 
 func describeRollout(r rollout.Rollout, pool approval.Subject) string {

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // repeatedGlobalFlags are repeated in the suggested approve command. None of them holds a credential.
@@ -72,7 +72,7 @@ func (f *Flags) quoteArgument(flag, argument string, n int) string {
 func (f *Flags) quoteSetValue(pair string) string {
 	name, value, _ := strings.Cut(pair, "=")
 	hasValueOfSecret := f.Input.Variables.Mask(value) != value
-	if cli.MayBeSecret("set", pair) || hasValueOfSecret || report.Clean(value) != value {
+	if cli.MayBeSecret("set", pair) || hasValueOfSecret || display.Clean(value) != value {
 		return shell.Variable(name+"=", name)
 	}
 	return shell.Quote(pair)

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -130,6 +130,6 @@ func (o *InputOptions) ReadVariables() error {
 // have no report to list them in.
 func (o *InputOptions) WarnOfSkippedInputs(skipped coverage.Inputs) {
 	for _, note := range skipped.Notes() {
-		fmt.Fprintln(o.ErrOut, report.Clean("warning: "+note.Because+"; "+note.How))
+		fmt.Fprintln(o.ErrOut, display.Clean("warning: "+note.Because+"; "+note.How))
 	}
 }

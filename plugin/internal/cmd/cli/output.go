@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/printer"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -171,7 +172,7 @@ func (o *OutputOptions) chooseDestinations() error {
 }
 
 func (o *OutputOptions) parseOutputFlag() (report.Format, error) {
-	t, err := report.NewTemplate(o.Format)
+	t, err := printer.NewTemplate(o.Format)
 	if t != nil || err != nil {
 		return report.Format{Name: "template", Report: t.Report}, err
 	}
@@ -185,7 +186,7 @@ func (o *OutputOptions) parseOutputFlag() (report.Format, error) {
 
 // AddOutputFlag adds --output, which accepts the given formats and the template formats.
 func AddOutputFlag(fs *pflag.FlagSet, format *string, defaultFormat string, formats ...string) {
-	templates := report.TemplateFormats()
+	templates := printer.TemplateFormats()
 	fs.StringVarP(format, "output", "o", defaultFormat, outputUsage(formats, templates))
 	SetCompletions(fs, "output", slices.Concat(formats, KeyPrefixes(templates))...)
 }

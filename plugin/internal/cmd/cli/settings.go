@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // AddSettingsFlag adds --config.
@@ -70,7 +70,7 @@ func (sh *Shared) WarnOfUnusedSettings(inputs []string) {
 	inputs = lists.Filter(inputs, func(input string) bool { return input != "" && input != "-" })
 	for _, name := range lists.Distinct(lists.Map(inputs, nearestSettingsFile)) {
 		if info, err := os.Stat(name); err == nil && !os.SameFile(info, used) {
-			fmt.Fprintln(sh.ErrOut, report.Clean(fmt.Sprintf(
+			fmt.Fprintln(sh.ErrOut, display.Clean(fmt.Sprintf(
 				"warning: the settings in %s are not in use: run the command in %s, or pass %s", name, filepath.Dir(name), shell.Command("--config %s", name))))
 		}
 	}

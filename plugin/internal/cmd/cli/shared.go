@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/printer"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -27,7 +28,7 @@ type Shared struct {
 	// Variables holds the values for ${NAME} in the input. It is nil for commands that substitute none.
 	Variables *source.Variables
 	// template is set by ChooseOutput if --output is yaml or a template.
-	template *report.Template
+	template *printer.Template
 }
 
 // ChooseOutput validates --output for a command that writes no report. For yaml or a template that is
@@ -36,12 +37,12 @@ func (sh *Shared) ChooseOutput(format *string, nativeFormats ...string) error {
 	if slices.Contains(nativeFormats, *format) {
 		return nil
 	}
-	t, err := report.NewTemplate(*format)
+	t, err := printer.NewTemplate(*format)
 	switch {
 	case err != nil:
 		return err
 	case *format == "yaml":
-		t = report.YAML()
+		t = printer.YAML()
 	case t == nil:
 		return report.UnknownFormat(*format, append(nativeFormats, "yaml"))
 	}

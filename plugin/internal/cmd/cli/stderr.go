@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Sanitized wraps standard error so that no command or library can print secrets or CI workflow
@@ -23,7 +23,7 @@ type sanitizingWriter struct{ out io.Writer }
 
 // Write expects a whole message in each call.
 func (w sanitizingWriter) Write(message []byte) (int, error) {
-	if _, err := io.WriteString(w.out, report.Sanitize(string(message))); err != nil {
+	if _, err := io.WriteString(w.out, display.Sanitize(string(message))); err != nil {
 		return 0, err
 	}
 	return len(message), nil
@@ -45,5 +45,5 @@ func EscapeControlChars(s string) string {
 			return '\uFFFD'
 		}
 		return r
-	}, report.Sanitize(s))
+	}, display.Sanitize(s))
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // SuppressOptions holds the flags that suppress accepted findings.
@@ -32,7 +32,7 @@ func (o *OutputOptions) Suppressions() suppression.Options {
 }
 
 // Suppress marks the suppressed findings of doc, and masks secrets.
-func (o *OutputOptions) Suppress(doc report.Document, inputs suppression.RunInputs) error {
+func (o *OutputOptions) Suppress(doc document.Document, inputs suppression.RunInputs) error {
 	if _, err := o.Settings(); err != nil {
 		return err
 	}

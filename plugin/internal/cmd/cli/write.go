@@ -15,15 +15,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	checkreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/conceal"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // WriteReports finishes (seals) doc, writes it to every destination, and prints a summary to standard
 // error. It returns an ExitError if doc calls for an exit code other than 0.
-func (o *OutputOptions) WriteReports(doc report.Document) error {
-	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
+func (o *OutputOptions) WriteReports(doc document.Document) error {
+	if check, ok := doc.(*checkreport.Check); ok && o.Variables.Secret() {
 		check.Mask(o.Variables.Mask)
 	}
 	catalog.CompleteFixes(doc.Findings(), o.policy().Fails)
@@ -44,14 +49,14 @@ func (o *OutputOptions) WriteReports(doc report.Document) error {
 }
 
 // SuppressAndWrite marks the suppressed findings of doc, and then calls WriteReports.
-func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression.RunInputs) error {
+func (o *OutputOptions) SuppressAndWrite(doc document.Document, inputs suppression.RunInputs) error {
 	if err := o.Suppress(doc, inputs); err != nil {
 		return err
 	}
 	return o.WriteReports(doc)
 }
 
-func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error {
+func (o *OutputOptions) writeReport(dest Destination, doc document.Document) error {
 	c := o.ReportContext()
 	if dest.File == "-" {
 		c.Style = o.Style()
@@ -78,7 +83,7 @@ func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error
 	if err := render(&buf); err != nil {
 		return err
 	}
-	masked := report.MaskOutput(buf.Bytes(), o.Variables.Mask)
+	masked := conceal.MaskOutput(buf.Bytes(), o.Variables.Mask)
 	if secretsOfFlags != nil {
 		masked = withoutSecretValues(masked, secretsOfFlags)
 	}
@@ -97,8 +102,8 @@ func (o *OutputOptions) writeTo(dest Destination, write func(io.Writer) error) e
 
 // printSummary prints the summary line to standard error, if standard output gets a format that people
 // read.
-func (o *OutputOptions) printSummary(doc report.Document) {
-	if check, ok := doc.(*report.Check); ok {
+func (o *OutputOptions) printSummary(doc document.Document) {
+	if check, ok := doc.(*checkreport.Check); ok {
 		// On a terminal, the user has just seen the verdict. A log may capture only one of the streams,
 		// so there the summary repeats it.
 		check.VerdictShown = isTerminal(o.Out) && isTerminal(o.ErrOut)
@@ -127,11 +132,11 @@ func (o *OutputOptions) printSummary(doc report.Document) {
 }
 
 // tableHasSummary reports whether the user has just seen a table of pools, which ends with its own summary.
-func (o *OutputOptions) tableHasSummary(doc report.Document) bool {
-	if joined, ok := doc.(*report.Joined); ok {
+func (o *OutputOptions) tableHasSummary(doc document.Document) bool {
+	if joined, ok := doc.(*merge.Joined); ok {
 		doc = &joined.Explain
 	}
-	d, ok := doc.(*report.Explain)
+	d, ok := doc.(*explain.Explain)
 	if !ok || d.Since != nil || d.Past || d.NoHeaders {
 		return false
 	}
@@ -141,21 +146,21 @@ func (o *OutputOptions) tableHasSummary(doc report.Document) bool {
 
 // warnOfAssumption prints what the verdict assumes. Only -o github needs this, because GitHub
 // annotations have no place for it.
-func (o *OutputOptions) warnOfAssumption(doc report.Document) {
-	check, ok := doc.(*report.Check)
+func (o *OutputOptions) warnOfAssumption(doc document.Document) {
+	check, ok := doc.(*checkreport.Check)
 	if !ok || o.Format != "github" {
 		return
 	}
 	if assumption := check.Assumption(); assumption != "" {
-		fmt.Fprintln(o.ErrOut, o.Variables.Mask(report.Clean("the verdict assumes that "+assumption)))
+		fmt.Fprintln(o.ErrOut, o.Variables.Mask(display.Clean("the verdict assumes that "+assumption)))
 	}
 }
 
 // ReportContext returns what a report format needs in addition to the document.
-func (o *OutputOptions) ReportContext() report.Context {
-	c := report.Context{
+func (o *OutputOptions) ReportContext() document.Context {
+	c := document.Context{
 		Rules: catalog.Rules(), Version: o.Build.Version, FailOn: o.FailOn, Compact: o.compact,
-		Owner: report.Owner{Name: os.Getenv("JOB_NAME"), UID: os.Getenv("JOB_UID")},
+		Owner: document.Owner{Name: os.Getenv("JOB_NAME"), UID: os.Getenv("JOB_UID")},
 	}
 	if dir, err := os.Getwd(); err == nil {
 		c.Dir = dir
@@ -165,8 +170,8 @@ func (o *OutputOptions) ReportContext() report.Context {
 
 // Style returns the width and colour for standard output. With --color auto, NO_COLOR and TERM=dumb
 // switch colour off.
-func (o *OutputOptions) Style() report.Style {
-	style := report.Style{Color: o.Color == "always"}
+func (o *OutputOptions) Style() display.Style {
+	style := display.Style{Color: o.Color == "always"}
 	file, ok := o.Out.(*os.File)
 	if !ok || !term.IsTerminal(int(file.Fd())) {
 		return style
@@ -181,7 +186,7 @@ func (o *OutputOptions) Style() report.Style {
 }
 
 // Outcome applies --fail-on and --require-complete to doc.
-func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
+func (o *OutputOptions) Outcome(doc document.Document) coverage.Outcome {
 	return o.policy().Decide(doc.Findings(), doc.NotEvaluated())
 }
 
@@ -190,7 +195,7 @@ func (o *OutputOptions) policy() coverage.Policy {
 }
 
 // ExitCode returns the exit code for the outcome of doc.
-func (o *OutputOptions) ExitCode(doc report.Document) int {
+func (o *OutputOptions) ExitCode(doc document.Document) int {
 	switch o.Outcome(doc).Status {
 	case coverage.Passed:
 		return ExitOK

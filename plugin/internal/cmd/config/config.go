@@ -11,7 +11,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 type configPrintOptions struct {
@@ -51,7 +52,7 @@ func (o *configPrintOptions) Run(context.Context) error {
 	switch o.output {
 	case "json":
 		return o.JSON(map[string]any{
-			"apiVersion": report.APIVersion, "kind": "Settings", "file": s.File, "settings": s.Effective(),
+			"apiVersion": document.APIVersion, "kind": "Settings", "file": s.File, "settings": s.Effective(),
 		})
 	case "yaml":
 		data, err := config.YAML(s.Effective())
@@ -75,7 +76,7 @@ func (o *configPrintOptions) printTable(s *config.Loaded) error {
 		if text, ok := r.Value.(string); ok {
 			value = []byte(text)
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\n", r.Name, report.Clean(string(value)), report.Clean(r.Origin))
+		fmt.Fprintf(w, "%s\t%s\t%s\n", r.Name, display.Clean(string(value)), display.Clean(r.Origin))
 	}
 	return w.Flush()
 }

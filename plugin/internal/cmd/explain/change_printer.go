@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // changePrinter prints what changes in the pools from one poll of `explain --watch` to the next:
@@ -108,9 +108,9 @@ func (cp *changePrinter) printEvents(events []feed.Event) error {
 		at, name, poolNames := e.Time.Format(time.RFC3339), lineName(e.ID), poolsByMessage[e.Message]
 		switch {
 		case !cp.largeFleet || len(poolNames) == 1:
-			cp.screen.PrintLine(cp.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message))
+			cp.screen.PrintLine(cp.out, at+" "+display.Clean(name)+" "+display.Clean(e.Message))
 		case poolNames[0] == name: // Print a group once, at its first pool.
-			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(poolNames), report.Clean(e.Message), report.Some(poolNames, cp.maxNames))
+			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(poolNames), display.Clean(e.Message), display.Some(poolNames, cp.maxNames))
 			cp.screen.PrintLine(cp.out, line)
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // liveOptions are the flags of explain that apply only to live clusters.
@@ -47,7 +48,7 @@ func (o *liveOptions) validate(e *Options) error {
 }
 
 // contextsOfShard distributes the contexts round-robin, and returns the share of one shard.
-func contextsOfShard(contexts []string, s report.Shard) []string {
+func contextsOfShard(contexts []string, s explainreport.Shard) []string {
 	var out []string
 	for i := s.Index - 1; i < len(contexts); i += s.Of {
 		out = append(out, contexts[i])
@@ -63,7 +64,7 @@ func (o *Options) explainContexts(ctx context.Context) error {
 		return err
 	}
 	for _, failure := range failures {
-		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", report.Clean(failure.Context), cli.EscapeControlChars(failure.Err.Error()))
+		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", display.Clean(failure.Context), cli.EscapeControlChars(failure.Err.Error()))
 	}
 
 	err = o.WriteReports(all)

@@ -13,15 +13,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/htmlpage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // fleetOf is the sample as often as needed for a number of pools, each with a name of
 // its own.
-func fleetOf(t *testing.T, n int) *report.Explain {
+func fleetOf(t *testing.T, n int) *explainreport.Explain {
 	t.Helper()
 	sample := demoReport(t).Pools
-	doc := &report.Explain{}
+	doc := &explainreport.Explain{}
 	for i := range n {
 		pool := *sample[i%len(sample)]
 		pool.Name = fmt.Sprintf("%s-%05d", pool.Name, i)

@@ -19,16 +19,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/htmlpage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // drawn writes the report of the sample in a format.
-func drawn(t *testing.T, format string, doc *report.Explain) []byte {
+func drawn(t *testing.T, format string, doc *explainreport.Explain) []byte {
 	t.Helper()
 	f, err := report.Lookup(format, "explain")
 	require.NoError(t, err)
 	var out bytes.Buffer
-	require.NoError(t, f.Report(&out, doc, report.Context{Version: "v0.0.0-test"}))
+	require.NoError(t, f.Report(&out, doc, document.Context{Version: "v0.0.0-test"}))
 	return out.Bytes()
 }
 

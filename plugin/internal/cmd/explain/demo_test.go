@@ -14,11 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // demoReport explains the sample, or the pools of it that are named.
-func demoReport(t *testing.T, names ...string) *report.Explain {
+func demoReport(t *testing.T, names ...string) *explainreport.Explain {
 	t.Helper()
 	now, err := time.Parse(time.RFC3339, demo.Time)
 	require.NoError(t, err)
@@ -63,7 +64,7 @@ func TestPagesFitAScreen(t *testing.T) {
 	doc := demoReport(t)
 	for _, name := range doc.Names() {
 		for _, width := range []int{80, 120} {
-			page := demoReport(t, name).Text(report.Style{Width: width})
+			page := demoReport(t, name).Text(display.Style{Width: width})
 			assert.LessOrEqual(t, strings.Count(page, "\n"), 50, page)
 			if strings.HasPrefix(name, "nodepool") {
 				assert.Contains(t, page, "\nSecrets\n", name)

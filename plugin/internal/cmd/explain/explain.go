@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // Options are the flags of `explain`.
@@ -27,7 +27,7 @@ type Options struct {
 	since       []string
 	workload    []string
 	history     bool
-	table       report.Table
+	table       explainreport.Table
 	filter      explainrun.Filter
 	liveOptions
 	shardOptions
@@ -99,13 +99,13 @@ have no status, so for them explain shows only which edits would replace each po
 	o.liveOptions.addFlags(fs)
 	o.shardOptions.addFlags(fs)
 	o.upgradeOptions.addFlags(fs)
-	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "order of the table: "+strings.Join(report.SortKeys(), ", ")+" or a field\n"+
+	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "order of the table: "+strings.Join(explainreport.SortKeys(), ", ")+" or a field\n"+
 		"A field is a path such as .metadata.name.")
 	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print the table for scripts\n"+
 		"It has no headers or footnotes, and HEALTH moves to the end, just before CAUSE.")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
 	cli.SetCompletions(fs, "operator-generation", explainflags.Generations()...)
-	cli.SetCompletions(fs, "sort-by", report.SortKeys()...)
+	cli.SetCompletions(fs, "sort-by", explainreport.SortKeys()...)
 	return cmd
 }
 
@@ -193,7 +193,7 @@ func (o *Options) Run(ctx context.Context) error {
 // secretFormats are the formats that can show the result of `explain secret/NAME`.
 var secretFormats = []string{"table", "wide", "json", "yaml", "template"}
 
-func (o *Options) writeSecretReport(doc *report.Explain) error {
+func (o *Options) writeSecretReport(doc *explainreport.Explain) error {
 	for _, target := range o.Destinations {
 		if !slices.Contains(secretFormats, target.Format.Name) {
 			return fmt.Errorf("the format %s cannot show the answer about a Secret: use table, json or yaml", target.Format.Name)

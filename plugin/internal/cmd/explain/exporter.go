@@ -10,7 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // exporter serves Prometheus metrics for the latest poll of the cluster.
@@ -70,7 +70,7 @@ func (e *exporter) publish(reading explainrun.Reading) {
 		if !p.Shown {
 			continue
 		}
-		p.Context, p.Cluster = report.Clean(p.Context), report.Clean(p.Cluster) // The API server validates the other names.
+		p.Context, p.Cluster = display.Clean(p.Context), display.Clean(p.Cluster) // The API server validates the other names.
 		r.Pools = append(r.Pools, p.Status)
 		for _, f := range p.Findings {
 			r.Findings[f]++

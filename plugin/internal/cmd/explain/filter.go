@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 var rollAnswers = []string{"yes", "no", "unknown"}
@@ -24,7 +24,7 @@ func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
 		"The values are "+strings.Join(healthNames(), ", ")+".")
 	fs.BoolVar(&f.Issues, "issues", false, "show only pools with errors or warnings\nSuppressed findings do not count.")
 	fs.StringSliceVar(&f.Rolls, "rolls", nil, "show only pools that roll (yes), do not (no) or may (unknown)")
-	cli.SetCompletions(fs, "state", report.States()...)
+	cli.SetCompletions(fs, "state", explainreport.States()...)
 	cli.SetCompletions(fs, "health", healthNames()...)
 	cli.SetCompletions(fs, "rolls", rollAnswers...)
 }
@@ -32,12 +32,12 @@ func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
 func validateFilter(f explainrun.Filter) error {
 	for _, state := range f.States {
 		switch {
-		case lists.ContainsFold(report.States(), state):
+		case lists.ContainsFold(explainreport.States(), state):
 			continue
 		case lists.ContainsFold(healthNames(), state):
 			return fmt.Errorf("--state %q is a health: did you mean %s?", state, shell.Command("--health %s", state))
 		default:
-			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
+			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(explainreport.States(), ", "))
 		}
 	}
 	for _, answer := range f.Rolls {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // CompletionIndex is the environment variable with a pod's 0-based index in an Indexed Job.
@@ -18,7 +18,7 @@ const CompletionIndex = "JOB_COMPLETION_INDEX"
 type shardOptions struct {
 	text string
 	// shard is nil for the whole fleet.
-	shard *report.Shard
+	shard *explainreport.Shard
 }
 
 func (o *shardOptions) addFlags(fs *pflag.FlagSet) {
@@ -36,9 +36,9 @@ func (o *shardOptions) complete(hasPoolNames bool) error {
 		if err != nil {
 			return fmt.Errorf("--shard %d: use I/%d; N alone is enough where %s is set, as in the pods of an Indexed Job", n, n, CompletionIndex)
 		}
-		text = report.Shard{Index: i + 1, Of: n}.String()
+		text = explainreport.Shard{Index: i + 1, Of: n}.String()
 	}
-	s, err := report.ParseShard(text)
+	s, err := explainreport.ParseShard(text)
 	switch {
 	case err != nil:
 		return fmt.Errorf("--shard %w", err)

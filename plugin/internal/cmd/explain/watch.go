@@ -20,7 +20,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // watchOptions are the flags of explain --watch.
@@ -162,7 +162,7 @@ func (w *watcher) publishPoll() error {
 		return nil
 	}
 	for _, denied := range newlyDenied {
-		w.printToStderr("warning: " + report.Clean(denied.Message) + ": " + denied.How)
+		w.printToStderr("warning: " + display.Clean(denied.Message) + ": " + denied.How)
 	}
 
 	if w.lastError != "" {

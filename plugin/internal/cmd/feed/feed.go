@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Type says what an event is about.
@@ -61,7 +61,7 @@ type eventJSON struct {
 	ExitCode   *int          `json:"exitCode,omitempty"`
 }
 
-func printable(text string) string { return report.Sanitize(mask.Report(text)) }
+func printable(text string) string { return display.Sanitize(mask.Report(text)) }
 
 // WriteJSON prints an event on one line.
 func WriteJSON(w io.Writer, e Event) error {

@@ -13,7 +13,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/console"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 // Screen redraws the live view below the lines that a command prints. A nil Screen prints only the lines.
@@ -81,7 +82,7 @@ func (s *Screen) Draw(view pool.View) {
 		return
 	}
 
-	rows := report.LiveRows(view, report.Style{Width: width, Color: s.color}, height/2)
+	rows := explain.LiveRows(view, display.Style{Width: width, Color: s.color}, height/2)
 	frame := wrapOff + "\n" + strings.Join(rows, "\n") + wrapOn + fmt.Sprintf(cursorUpFormat, len(rows))
 	if s.color {
 		frame += resetColor // The last row may be cut within a colour.

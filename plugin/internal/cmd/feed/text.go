@@ -9,7 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // WrapLine appends a newline to text. For a terminal it also wraps the text and keeps its indentation.
@@ -22,7 +22,7 @@ func wrap(text string, width int) string {
 	}
 	words := strings.TrimLeft(text, " ")
 	indent := text[:len(text)-len(words)]
-	return report.Style{Width: width}.Wrap(words, indent, indent+"  ") + "\n"
+	return display.Style{Width: width}.Wrap(words, indent, indent+"  ") + "\n"
 }
 
 // terminalWidth returns 0 if out is not a terminal.

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // checkChange runs `check` inside the KRM function. It compares the items of the ResourceList with the
@@ -20,13 +20,13 @@ import (
 //
 // Users can select groups of rules, as with `checks: [topology]`. The selection does not apply here if a
 // setting such as noRollout gates rollouts, because a pool that no rule examined could then roll.
-func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
+func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*check.Check, error) {
 	if !req.Policy.IsGated() {
 		req.PoolsOptional = call.isConfiguredForOtherChecks()
 		isSelected := call.settings.Evaluates // by spec.checks or, without that, by default
 		req.Groups = lists.Filter(manifestGroups, isSelected)
 		if len(req.Groups) == 0 {
-			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
+			return check.New(req.Policy.Options().Profile, nil, model.Result{}), nil
 		}
 	}
 	result, err := checkrun.Run(ctx, req)

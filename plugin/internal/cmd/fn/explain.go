@@ -19,7 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
 var noPoolToExplain = model.NotEvaluated{
@@ -44,7 +44,7 @@ func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call 
 }
 
 // infoResultsOf describes each HyperShift NodePool and its ignition Secrets, and each Cluster API pool.
-func infoResultsOf(doc *report.Explain) []infoResult {
+func infoResultsOf(doc *explainreport.Explain) []infoResult {
 	var results []infoResult
 	for _, nodePool := range doc.Pools {
 		status := pool.New(nodePool.Object, nodePool.ClusterName, string(nodePool.State), nodePool.Health().Assessment)
@@ -65,7 +65,7 @@ func infoResultsOf(doc *report.Explain) []infoResult {
 }
 
 // explainReport runs `explain -f - -f BASE`.
-func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*report.Explain, error) {
+func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*explainreport.Explain, error) {
 	baseNames, baseObjects, err := call.baseInput()
 	if err != nil {
 		return nil, err

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // The values of --emit.
@@ -129,7 +129,7 @@ type groupResult struct {
 }
 
 // runChecks runs the selected groups of checks, and returns the report and the exit code.
-func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Check, int, error) {
+func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*check.Check, int, error) {
 	req, err := o.newRequest(ctx, call)
 	if err != nil {
 		return nil, 0, err
@@ -160,7 +160,7 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 }
 
 // write prints the ResourceList, with the masked results and, unless emit is none, the items.
-func (c *invocation) write(w io.Writer, mask func(string) string, doc *report.Check, passed bool) error {
+func (c *invocation) write(w io.Writer, mask func(string) string, doc *check.Check, passed bool) error {
 	nodes := c.outputNodes
 	switch {
 	case c.emit == emitNone:

@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -201,7 +201,7 @@ func (c *invocation) refuseItemsWithPaths() error {
 		a := item.Get("metadata", "annotations")
 		for _, key := range []string{"internal.config.kubernetes.io/path", "config.kubernetes.io/path"} {
 			if path := a.Get(key).Text(); path != "" {
-				return fmt.Errorf("emit none would make the tool that runs this function, such as kpt, delete %s: use emit items here, or --force if that tool writes no files back", report.Clean(path))
+				return fmt.Errorf("emit none would make the tool that runs this function, such as kpt, delete %s: use emit items here, or --force if that tool writes no files back", display.Clean(path))
 			}
 		}
 	}

@@ -11,7 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // noteLines formats the notes about checks that lacked input, for standard error:
@@ -22,7 +24,7 @@ import (
 //
 // The last line gathers the routine notes, which do not affect the verdict. A note that a finding repeats
 // is left out. With the setting requireComplete, notes can fail the build, so all get the long form.
-func (c *invocation) noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
+func (c *invocation) noteLines(doc *check.Check, notes []model.NotEvaluated) []string {
 	if doc.RequireComplete {
 		return groupedNotes(notes)
 	}
@@ -34,20 +36,20 @@ func (c *invocation) noteLines(doc *report.Check, notes []model.NotEvaluated) []
 		predictions = nil
 	}
 	important, routine := evidence.Fold(notes, predictions)
-	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), report.Place))
+	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), document.Place))
 	if len(routine) == 0 {
 		return lines
 	}
-	return append(lines, report.Clean(routineText(routine))+"; see `kubectl rollout-pin rules explain ID`")
+	return append(lines, display.Clean(routineText(routine))+"; see `kubectl rollout-pin rules explain ID`")
 }
 
 // groupedNotes returns the reason and the remedy for each group of notes that differ only in their object.
 func groupedNotes(notes []model.NotEvaluated) []string {
 	var lines []string
 	for _, same := range lists.GroupBy(notes, func(n model.NotEvaluated) [2]string { return [2]string{n.ID, n.Because} }) {
-		lines = append(lines, report.Clean("not evaluated "+same[0].ID+objectList(same)+": "+same[0].Because))
+		lines = append(lines, display.Clean("not evaluated "+same[0].ID+objectList(same)+": "+same[0].Because))
 		if remedy := remedyOf(same[0]); remedy != "" {
-			lines = append(lines, "  fix: "+report.Clean(remedy))
+			lines = append(lines, "  fix: "+display.Clean(remedy))
 		}
 	}
 	return lines
@@ -104,7 +106,7 @@ func objectList(notes []model.NotEvaluated) string {
 }
 
 // helpLines returns a link to the guide if the gate blocks the change.
-func helpLines(doc *report.Check) []string {
+func helpLines(doc *check.Check) []string {
 	blocks := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }
 	if doc.FailOn == "never" || !slices.ContainsFunc(doc.Findings(), blocks) {
 		return nil

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -69,7 +69,7 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 
 // suppressRenderFindings applies the user's suppressions, which work on a report, to the findings.
 func (c *invocation) suppressRenderFindings(req *checkrun.Request, findings []model.Finding) (model.Result, error) {
-	doc := &report.Render{}
+	doc := &renderversion.Render{}
 	doc.Name = "fn"
 	doc.Result.Findings = findings
 	if len(findings) == 0 {

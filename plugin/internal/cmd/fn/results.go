@@ -13,11 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // results converts the report to KRM function results. It omits field values, which may be secret.
-func (c *invocation) results(doc *report.Check) framework.Results {
+func (c *invocation) results(doc *check.Check) framework.Results {
 	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
 	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.infoResults, infoResult.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
 }
@@ -84,7 +85,7 @@ func (c *invocation) locateInModule(r *framework.Result, f *model.Finding) {
 // sanitizeStrings removes secrets and CI commands from results, which kpt prints as they are.
 func sanitizeStrings(n *kyaml.Node, mask func(string) string) {
 	if n.ShortTag() == kyaml.NodeTagString {
-		n.Value = report.Sanitize(mask(n.Value))
+		n.Value = display.Sanitize(mask(n.Value))
 	}
 	for i, child := range n.Content {
 		if n.Kind != kyaml.MappingNode || i%2 == 1 {

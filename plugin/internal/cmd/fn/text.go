@@ -9,25 +9,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // textReport returns the report for standard error, which is all that kustomize shows.
-func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) string {
+func (c *invocation) textReport(doc *check.Check, outcome coverage.Outcome) string {
 	var lines []string
 	verdict, notes := c.verdict(doc, outcome)
 	if verdict != "" {
-		lines = append(lines, report.Clean("Verdict: "+verdict))
+		lines = append(lines, display.Clean("Verdict: "+verdict))
 	}
 
 	lines = append(lines, c.findingLines(doc.Findings())...)
 	for _, s := range c.infoResults {
-		lines = append(lines, report.Clean(s.line()))
+		lines = append(lines, display.Clean(s.line()))
 	}
 	if assumption := doc.Assumption(); assumption != "" {
-		lines = append(lines, "assumes: "+report.Clean(assumption))
+		lines = append(lines, "assumes: "+display.Clean(assumption))
 	}
 	lines = append(lines, c.noteLines(doc, notes)...)
 	if c.built.guessedReferences {
@@ -36,7 +36,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 	}
 	lines = append(lines, helpLines(doc)...)
 	if n := len(doc.Approve); n > 0 && c.hasBase() {
-		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
+		lines = append(lines, display.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
 		if c.settings.ApprovalsDir == "" {
 			lines = append(lines, "that command will also list the file that it writes under resources, so commit the kustomization too")
 		}
@@ -49,7 +49,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 //
 // With spec.base, the previous state, it is the headline of `check`, which says what happens to machines.
 // Without that, every pool looks new, so the headline speaks only of errors and of what was checked.
-func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (string, []model.NotEvaluated) {
+func (c *invocation) verdict(doc *check.Check, outcome coverage.Outcome) (string, []model.NotEvaluated) {
 	notes := doc.NotEvaluated()
 	result := coverage.Policy{FailOn: doc.FailOn, RequireComplete: doc.RequireComplete}.Describe(doc.Findings(), notes)
 	switch caveat := doc.Coverage.Caveat(); {
@@ -85,7 +85,7 @@ func (c *invocation) findingLines(findings []*model.Finding) []string {
 	for _, same := range lists.GroupBy(lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed == nil }), adviceOf) {
 		lines = append(lines, lists.Map(same, c.findingLine)...)
 		if fix := adviceOf(same[0]).fix; fix != "" {
-			lines = append(lines, "  fix: "+report.Clean(fix))
+			lines = append(lines, "  fix: "+display.Clean(fix))
 		}
 	}
 	return lines
@@ -106,9 +106,9 @@ func (c *invocation) findingLine(f *model.Finding) string {
 
 	subject := document.SubjectUnlessInMessage(f)
 	if f.Object != nil && strings.HasPrefix(message, object) && wording.Mentions(message, object) {
-		return report.Clean(display.JoinNonEmpty(" ", rule, message, inParentheses(display.JoinNonEmpty(", ", file, subject, f.Field))))
+		return display.Clean(display.JoinNonEmpty(" ", rule, message, inParentheses(display.JoinNonEmpty(", ", file, subject, f.Field))))
 	}
-	return report.Clean(display.JoinNonEmpty(" ", rule, modulePosition(f), subject, inParentheses(file), f.Field) + ": " + message)
+	return display.Clean(display.JoinNonEmpty(" ", rule, modulePosition(f), subject, inParentheses(file), f.Field) + ": " + message)
 }
 
 func inParentheses(text string) string {

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // verdictWithoutBase returns the headline for a build that passesWithoutBase, and the notes on skipped
@@ -19,7 +19,7 @@ import (
 // If the functionConfig has no spec.base, the function does not know the previous state. It can tell
 // whether the workers' Kubernetes versions are within the allowed skew of their control plane. It cannot
 // tell whether the change lowered a version or replaces machines. The headline must claim no more.
-func (c *invocation) verdictWithoutBase(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
+func (c *invocation) verdictWithoutBase(doc *check.Check) (verdict string, notes []model.NotEvaluated) {
 	otherNotes := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
 
 	checked := "the versions in this build are within the allowed skew"
@@ -31,7 +31,7 @@ func (c *invocation) verdictWithoutBase(doc *report.Check) (verdict string, note
 
 // passesWithoutBase reports whether the rules that need no base ran, and found neither an error nor
 // too much skew.
-func (c *invocation) passesWithoutBase(doc *report.Check) bool {
+func (c *invocation) passesWithoutBase(doc *check.Check) bool {
 	if doc.RequireComplete {
 		return false // The user accepts no skipped check.
 	}
@@ -46,7 +46,7 @@ func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 
 // lacksOnlyBase reports whether the base is the only input that the prediction of rollouts lacked.
 // Anything else means that pools are missing or unreadable.
-func lacksOnlyBase(doc *report.Check) bool {
+func lacksOnlyBase(doc *check.Check) bool {
 	var missing []model.NotEvaluated
 	// A missing input may hide one subject, a part of the input, or the whole answer. All of them count.
 	for _, extent := range []coverage.GapExtent{coverage.Subject, coverage.Part, coverage.Whole} {
@@ -74,7 +74,7 @@ func (c *invocation) blocksForLackOfBase(f *model.Finding) bool {
 
 // withIncompleteChecks appends which checks could not examine all of their input. It leaves out the prediction of
 // rollouts, which is always incomplete without a base.
-func withIncompleteChecks(verdict string, doc *report.Check) string {
+func withIncompleteChecks(verdict string, doc *check.Check) string {
 	caveat := doc.Coverage.Without(coverage.Rollouts).Caveat()
 	if caveat == "" {
 		return verdict
@@ -90,7 +90,7 @@ func mayHideSkew(n model.NotEvaluated) bool {
 
 // lacksControlPlaneVersion reports whether the build has workers without the version of the control
 // plane that their skew is measured from, or no pool at all.
-func (c *invocation) lacksControlPlaneVersion(doc *report.Check) bool {
+func (c *invocation) lacksControlPlaneVersion(doc *check.Check) bool {
 	if len(doc.Rollouts)+len(doc.NodePools) == 0 {
 		return true
 	}

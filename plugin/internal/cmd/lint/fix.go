@@ -15,9 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/todo"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // fixModules applies the automatic fixes, and returns the fixed modules. With --diff it prints the
@@ -33,7 +33,7 @@ func (o *Options) fixModules(trees []*module.Tree, modules []*modulelint.Module)
 	}
 	fixed, skipMessages := o.fixInMemory(modules, suppressor)
 	for _, r := range skipMessages {
-		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(r))
+		fmt.Fprintln(o.InputOptions.ErrOut, display.Clean(r))
 	}
 	files := changedFiles(original, fixed)
 	if o.diff {
@@ -58,7 +58,7 @@ func (o *Options) listWorkLeft(modules []*modulelint.Module) {
 		}
 	}
 	for _, line := range lists.Distinct(lines) {
-		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(line))
+		fmt.Fprintln(o.InputOptions.ErrOut, display.Clean(line))
 	}
 }
 
@@ -119,7 +119,7 @@ func (o *Options) writeFixes(files []fixedFile) error {
 		if err := errors.Join(workdir.WriteFile(f.name, f.after), os.Chmod(f.name, info.Mode().Perm())); err != nil {
 			return fmt.Errorf("fix: %w", err)
 		}
-		fmt.Fprintf(o.InputOptions.ErrOut, "fixed %s\n", report.Clean(f.name))
+		fmt.Fprintf(o.InputOptions.ErrOut, "fixed %s\n", display.Clean(f.name))
 	}
 	return nil
 }

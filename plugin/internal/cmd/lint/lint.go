@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 )
 
 // Options are the flags of `lint`.
@@ -160,7 +160,7 @@ func (o *Options) validateJSONFlag() error {
 	case o.Flags.Changed("output"):
 		return errors.New("--json and --output cannot be used together")
 	}
-	o.Format = report.CompatibleLint
+	o.Format = lintreport.CompatibleLint
 	return nil
 }
 

@@ -8,13 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // lintManifests checks the MachinePools in --filename or --kustomize, and adds the findings to doc. It
 // returns the objects, and a record of what was and was not examined. Without those flags, both are nil.
-func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.Snapshot, coverage.Record, error) {
+func (o *Options) lintManifests(ctx context.Context, doc *lintreport.Lint) (*model.Snapshot, coverage.Record, error) {
 	if !o.FromFiles() {
 		return nil, nil, nil
 	}

@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 func (o *Options) validatePlans() error {
@@ -27,7 +28,7 @@ func (o *Options) validatePlans() error {
 }
 
 // lintPlans evaluates the Terraform plans of --plan, and locates their findings in the modules.
-func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module) (coverage.Record, error) {
+func (o *Options) lintPlans(doc *lintreport.Lint, modules []*modulelint.Module) (coverage.Record, error) {
 	if len(o.plans) == 0 {
 		return nil, nil
 	}
@@ -38,7 +39,7 @@ func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module) (cov
 		if err != nil {
 			return nil, err
 		}
-		p, err := planned.Read(report.Clean(name), data)
+		p, err := planned.Read(display.Clean(name), data)
 		if err != nil {
 			return nil, err
 		}

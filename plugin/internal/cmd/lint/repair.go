@@ -14,7 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // fixInMemory returns the Terraform modules with their automatic fixes applied, and writes no file.
@@ -145,7 +144,7 @@ func (g *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
 	return lists.FlatMap(modules, func(m *modulelint.Module) []*model.Finding {
 		suppressor := g.suppressor
 		suppressor.Comments = m.Comments()
-		findings := report.Pointers(slices.Clone(m.Result.Findings))
+		findings := lists.Pointers(slices.Clone(m.Result.Findings))
 		suppressor.Apply(findings)
 		return lists.Filter(findings, func(f *model.Finding) bool {
 			return f.Fix != nil && len(f.Fix.Edits) > 0 && f.Suppressed == nil && !f.Assumed

@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // Run lints the Terraform modules, the plans of --plan and the manifests of --filename, and writes one
@@ -37,7 +38,7 @@ func (o *Options) Run(ctx context.Context) error {
 		}
 	}
 
-	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
+	doc := &lintreport.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
 	doc.Name = "lint"
 	reported := map[string]bool{} // Modules that share a file report its findings once.
 	for _, m := range modules {
@@ -104,7 +105,7 @@ func (o *Options) moduleCoverage(trees []*module.Tree, modules []*modulelint.Mod
 func (o *Options) warnOfUnknownRules() {
 	for _, id := range o.allowWarnings {
 		if !slices.ContainsFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == id }) {
-			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", report.Clean(id))
+			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", display.Clean(id))
 		}
 	}
 }

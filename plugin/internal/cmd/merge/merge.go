@@ -15,7 +15,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	mergereport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
 )
 
 const maxReportBytes = 256 << 20
@@ -89,14 +92,14 @@ func (o *reportMergeOptions) Run(ctx context.Context, files []string) error {
 		return err
 	}
 
-	shards := &report.Joined{}
-	others := &report.Merged{Base: report.Base{Name: o.Command}}
+	shards := &mergereport.Joined{}
+	others := &mergereport.Merged{Base: document.Base{Name: o.Command}}
 	for _, r := range reports {
 		data, err := r.read()
 		if err != nil {
 			return err
 		}
-		if report.IsShard(data) {
+		if mergereport.IsShard(data) {
 			err = shards.Take(r.name, data, r.openText)
 		} else {
 			err = others.Merge(data, r.name)
@@ -110,14 +113,14 @@ func (o *reportMergeOptions) Run(ctx context.Context, files []string) error {
 	case shards.Len() == 0:
 		return o.WriteReports(others)
 	case len(others.Sources) > 0:
-		return fmt.Errorf("%s is not a shard, but other inputs are: merge the shards first", report.Clean(others.Sources[0].File))
+		return fmt.Errorf("%s is not a shard, but other inputs are: merge the shards first", display.Clean(others.Sources[0].File))
 	}
 	return o.writeShards(shards)
 }
 
 // writeShards writes the joined report of the shards. If a shard is missing, the exit code is
 // ExitFailed whatever the findings are.
-func (o *reportMergeOptions) writeShards(shards *report.Joined) error {
+func (o *reportMergeOptions) writeShards(shards *mergereport.Joined) error {
 	complete, err := shards.Join()
 	if err != nil {
 		return err
@@ -167,7 +170,7 @@ func (o *reportMergeOptions) reportsInConfigMaps(ctx context.Context) ([]storedR
 	}
 	var out []storedReport
 	for _, m := range found {
-		if data := m.BinaryData[report.ConfigMapKey]; data != nil {
+		if data := m.BinaryData[ci.ConfigMapKey]; data != nil {
 			out = append(out, withGunzip(reportFromBytes("configmap/"+m.Name, data)))
 		}
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -175,7 +175,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return err
 	}
 	result := &Report{
-		APIVersion:  report.APIVersion,
+		APIVersion:  document.APIVersion,
 		Kind:        "Init",
 		Survey:      survey,
 		Commits:     commits,

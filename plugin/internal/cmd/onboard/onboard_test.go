@@ -19,7 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 func TestResult(t *testing.T) {
@@ -135,7 +135,7 @@ func TestEachGroupOfCommitsHasItsRemedy(t *testing.T) {
 		},
 	}
 	var out strings.Builder
-	require.NoError(t, r.Print(&out, report.Style{}))
+	require.NoError(t, r.Print(&out, display.Style{}))
 
 	assert.Regexp(t, `a1 .*\n  c3 .*\n  Next, for these 2 commits: approve it`, out.String())
 	assert.Regexp(t, `b2 .*\n    Next: render it`, out.String())

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // replayer runs `check --changed-only` on past commits, with the settings of the work tree.
@@ -86,7 +86,7 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 	return outcome
 }
 
-func rollsMachines(doc *report.Check) bool {
+func rollsMachines(doc *check.Check) bool {
 	return slices.ContainsFunc(verdict.Join(doc.Rollouts, doc.NodePools), func(p verdict.Pool) bool { return p.Rolls == rollout.Yes })
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // The number of items that each list shows, unless the output is wide.
@@ -28,7 +28,7 @@ const (
 
 // Print writes the report of `init` for people: the pools, the past commits that the gate would have blocked, and
 // the steps that would unblock them. The wide output also lists each part that could not be rendered.
-func (r *Report) Print(w io.Writer, style report.Style) error {
+func (r *Report) Print(w io.Writer, style display.Style) error {
 	p := &printer{wide: style.Wide, width: lineWidth(style), printedRemedies: map[string]bool{}}
 	var omittedSteps int
 	p.steps, omittedSteps = p.selectSteps(r.steps())

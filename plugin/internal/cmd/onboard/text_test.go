@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
-func printed(t *testing.T, r *Report, style report.Style) string {
+func printed(t *testing.T, r *Report, style display.Style) string {
 	t.Helper()
 	var out strings.Builder
 	require.NoError(t, r.Print(&out, style))
@@ -29,7 +29,7 @@ func TestLinesFitWithAndWithoutTerminal(t *testing.T) {
 	}
 
 	for terminal, width := range map[int]int{0: pipedWidth, 60: 60} {
-		text := printed(t, r, report.Style{Width: terminal, Wide: true})
+		text := printed(t, r, display.Style{Width: terminal, Wide: true})
 
 		for line := range strings.SplitSeq(text, "\n") {
 			assert.LessOrEqual(t, len(line), width, line)
@@ -46,7 +46,7 @@ func TestWrappingStartsNoCommandOfARunner(t *testing.T) {
 func TestPoolsByManagementCluster(t *testing.T) {
 	pools := []Pool{{Name: "batch"}, {Name: "web"}}
 	list := func(all ...ManagementCluster) string {
-		return printed(t, &Report{Survey: Survey{ManagementClusters: all}}, report.Style{})
+		return printed(t, &Report{Survey: Survey{ManagementClusters: all}}, display.Style{})
 	}
 
 	assert.Equal(t, "Found 2 pools for 1 management cluster:\n  batch, web\n", list(ManagementCluster{Pools: pools}))
@@ -70,8 +70,8 @@ func TestUnitWithManyObstaclesIsListedOnce(t *testing.T) {
 		{Unit: "Kustomize apps", Reason: "c.yaml is remote"},
 	}}}
 
-	assert.Contains(t, printed(t, r, report.Style{}), "Could not render 2 parts of the repository: Kustomize crds, Kustomize apps.")
-	assert.Contains(t, printed(t, r, report.Style{Wide: true}), "  Kustomize crds: b.yaml is remote\n")
+	assert.Contains(t, printed(t, r, display.Style{}), "Could not render 2 parts of the repository: Kustomize crds, Kustomize apps.")
+	assert.Contains(t, printed(t, r, display.Style{Wide: true}), "  Kustomize crds: b.yaml is remote\n")
 }
 
 func TestALongReportIsCut(t *testing.T) {
@@ -85,12 +85,12 @@ func TestALongReportIsCut(t *testing.T) {
 		}
 	}
 
-	text := printed(t, r, report.Style{})
+	text := printed(t, r, display.Style{})
 	assert.Less(t, strings.Count(text, "\n"), 70)
 	assert.Contains(t, text, "Could not render 40 parts")
 	assert.NotContains(t, text, ": why")
 	assert.Contains(t, text, "and 37 more")
-	assert.NotContains(t, printed(t, r, report.Style{Wide: true}), "more (")
+	assert.NotContains(t, printed(t, r, display.Style{Wide: true}), "more (")
 }
 
 func TestAnUnknownPoolHasItsReason(t *testing.T) {
@@ -107,8 +107,8 @@ func TestAnUnknownPoolHasItsReason(t *testing.T) {
 func TestProposalsAreShownAsFlags(t *testing.T) {
 	r := &Report{Proposals: []Proposal{{Glob: "cert-manager", Blocked: 2}, {Glob: `apps/$\{name\}`}}}
 
-	assert.Contains(t, printed(t, r, report.Style{}), "and 1 more")
-	text := printed(t, r, report.Style{Wide: true})
+	assert.Contains(t, printed(t, r, display.Style{}), "and 1 more")
+	text := printed(t, r, display.Style{Wide: true})
 	assert.Contains(t, text, "  --unrelated cert-manager # blocked 2 commits\n")
 	assert.Contains(t, text, `  --unrelated 'apps/$\{name\}'`+"\n")
 }
@@ -128,7 +128,7 @@ func TestStepsAreOrderedByTheCommitsThatTheyUnblock(t *testing.T) {
 		},
 	}
 
-	text := strings.Join(strings.Fields(printed(t, r, report.Style{})), " ")
+	text := strings.Join(strings.Fields(printed(t, r, display.Style{})), " ")
 	assert.Regexp(t, `1\. \(may unblock 2 commits\) A download failed for HelmRelease private .* add a login .* 2\. \(may unblock 1 commit\) `+allowHost+`$`, text)
 	assert.Equal(t, 1, strings.Count(text, allowHost))
 	assert.Equal(t, 1, strings.Count(text, "its own remedy"))

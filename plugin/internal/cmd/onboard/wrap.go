@@ -3,13 +3,13 @@ package onboard
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // pipedWidth is the line width when the output is not a terminal.
 const pipedWidth = 100
 
-func lineWidth(style report.Style) int {
+func lineWidth(style display.Style) int {
 	if style.Width == 0 {
 		return pipedWidth
 	}
@@ -25,8 +25,8 @@ func wrapLine(line string, width int) string {
 		hanging = indent + "  "
 	}
 
-	text := report.Style{Width: width}.Wrap(report.Clean(words), indent, hanging)
+	text := display.Style{Width: width}.Wrap(display.Clean(words), indent, hanging)
 
 	// Sanitize again: wrapping may have moved a CI workflow command to the start of a line.
-	return report.Sanitize(text)
+	return display.Sanitize(text)
 }

@@ -22,8 +22,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // preflightDoctorOptions are the flags of `preflight doctor`.
@@ -118,7 +118,7 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 	if o.output == "json" {
 		err = o.JSON(result)
 	} else {
-		err = result.Write(o.Out, func(text string) string { return report.Sanitize(report.Clean(text)) })
+		err = result.Write(o.Out, func(text string) string { return display.Sanitize(display.Clean(text)) })
 	}
 	switch {
 	case err != nil:

@@ -22,7 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // preflightInitOptions are the flags of `preflight init`, which generates a hook: a Job that checks
@@ -212,7 +212,7 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 	}
 	notes, err := o.hook.Complete(ctx, cluster, func(kind model.GroupKind) ([]*model.Object, error) { return objectsInRepository(ctx, kind) })
 	for _, note := range notes {
-		fmt.Fprintln(o.ErrOut, report.Clean(note))
+		fmt.Fprintln(o.ErrOut, display.Clean(note))
 	}
 	return err
 }

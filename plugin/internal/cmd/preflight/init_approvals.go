@@ -5,7 +5,7 @@ import (
 	"path"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // checkApprovalsDir compares the setting approvalsDir with the folder whose approvals the hook delivers. If they
@@ -17,13 +17,13 @@ func (o *preflightInitOptions) checkApprovalsDir() {
 	}
 	if argo.Pattern == "" {
 		if !revision.Within(path.Join(o.hook.Dir, "hook"), path.Clean(setting)) {
-			argo.ApprovalsElsewhere = report.Clean(setting)
+			argo.ApprovalsElsewhere = display.Clean(setting)
 		}
 		return
 	}
 
 	if dir := o.hook.SharedApprovalsDir(); !revision.Within(dir, path.Clean(setting)) {
 		note := fmt.Sprintf("Warning: the setting approvalsDir accepts approvals only in %s, but the hook's chart does not read that folder. Set approvalsDir to %s.", setting, dir)
-		fmt.Fprintln(o.ErrOut, report.Clean(note))
+		fmt.Fprintln(o.ErrOut, display.Clean(note))
 	}
 }

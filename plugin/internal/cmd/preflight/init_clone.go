@@ -18,8 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -108,7 +108,7 @@ func descendantsToGate(units []*render.Unit, target types.NamespacedName) []type
 
 	all := lists.Map(lists.Filter(units, isKustomization), func(u *render.Unit) *model.Object { return u.Definition.Object })
 	return lists.Distinct(lists.Map(hooks.NotWaiting(withMachines, checked, all), func(o *model.Object) types.NamespacedName {
-		return types.NamespacedName{Namespace: report.Clean(o.Namespace), Name: report.Clean(o.Name)}
+		return types.NamespacedName{Namespace: display.Clean(o.Namespace), Name: display.Clean(o.Name)}
 	}))
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // createFiles implements --write. It writes the files that do not exist yet, or none if an existing
@@ -44,7 +44,7 @@ func (o *preflightInitOptions) replaceFiles(files []install.File, jobFlags *pfla
 			return err
 		}
 		for _, warning := range warnings {
-			fmt.Fprintln(o.ErrOut, report.Sanitize(report.Clean(warning)))
+			fmt.Fprintln(o.ErrOut, display.Sanitize(display.Clean(warning)))
 		}
 	}
 	return nil

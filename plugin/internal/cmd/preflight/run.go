@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 
 // run is the work of the preflight Job: it checks the next sync of Flux or Argo CD, which a non-zero exit
@@ -53,7 +53,7 @@ func isTextOutput(t cli.Destination) bool {
 
 // syncResult is the outcome of checking a sync.
 type syncResult struct {
-	report *report.Check
+	report *check.Check
 	// idleReleases comes from rendering, so it may be set although the check then failed.
 	idleReleases int // HelmReleases that the sync does not upgrade
 }

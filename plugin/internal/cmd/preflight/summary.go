@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // summarizedNotes are the "not evaluated" notes that say how a rollout can get past the Job, most urgent first.
@@ -22,7 +23,7 @@ var summarizedNotes = []string{evidence.PreflightBypass, evidence.PreflightSetti
 // summary builds the lines that open the Job's log: whether the sync passed, and why. If err is set,
 // the check could not run, which blocks the sync.
 func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary {
-	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
+	clean := func(text string) string { return display.Sanitize(display.Clean(o.Variables.Mask(text))) }
 	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), IdleReleases: checked.idleReleases}
 	if o.flags.Output.ReportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
@@ -90,7 +91,7 @@ func acceptCommand(f *model.Finding) (command string, found bool) {
 func blockingReason(f *model.Finding) string {
 	text := wording.QualifiedMessage(f) + " [" + f.Rule + "]"
 	if f.Object == nil && module.IsModuleFile(f.File) {
-		return report.Place(f.Position) + ": " + text
+		return document.Place(f.Position) + ": " + text
 	}
 	if f.Object != nil && !wording.Mentions(text, wording.Object(f.Object.Kind, f.Object.Namespace, f.Object.Name)) {
 		text = f.Object.Kind + " " + path.Join(f.Object.Namespace, f.Object.Name) + ": " + text

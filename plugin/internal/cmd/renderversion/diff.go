@@ -16,9 +16,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	renderreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // renderDiffOptions are the flags of `render-version diff`. It fails if rendered output changed without
@@ -154,7 +154,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 		base.outputs = base.versioned.Outputs
 	}
 
-	var doc *report.Render
+	var doc *renderreport.Render
 	var notCompared []model.NotEvaluated
 	// The source of the versions decides whether the output is compared as a whole, or by object.
 	switch {
@@ -219,14 +219,14 @@ func (o *renderDiffOptions) readPinOperand(ctx context.Context, reader renderche
 	return operand{outputs: versioned.Outputs, pinFile: o.paths.pinFile(file, workTree), pin: pin, versioned: versioned}, nil
 }
 
-func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Render {
+func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *renderreport.Render {
 	c := &render.Comparison{Base: base, Head: head, Where: model.Position{File: o.head}}
 	return renderDocument(o.Command, c)
 }
 
 // compareByConfigMapVersion reads one version for all objects from a ConfigMap among them. It takes that
 // key out of the output, so that a bump alone does not count as a change.
-func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output) *report.Render {
+func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output) *renderreport.Render {
 	key, _ := render.ParseConfigMapKey(o.versionFrom) // Validate has checked it.
 	side := func(outputs []render.Output, file string) *render.Side {
 		version, withoutVersion, err := key.Take(outputs)
@@ -240,12 +240,12 @@ func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output
 
 // compareByObject is for objects that each carry their own version, at --version-key. The worst verdict
 // of an object becomes that of the report. The notes are about the objects that could not be compared.
-func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
+func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*renderreport.Render, []model.NotEvaluated) {
 	wholeOutput := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
 		Where: model.Position{File: strings.TrimSuffix(o.head, "/")},
 	}
-	doc := &report.Render{
+	doc := &renderreport.Render{
 		Verdict: render.OK, Changes: render.Diff(base, head),
 		BaseFingerprint: wholeOutput.Base.Digests.Fingerprint, HeadFingerprint: wholeOutput.Head.Digests.Fingerprint,
 	}
@@ -256,8 +256,8 @@ func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report
 		v := c.Verdict()
 		doc.Verdict = render.Worst(doc.Verdict, v)
 		doc.Result.Merge(model.Run(render.Rules(), c))
-		doc.Objects = append(doc.Objects, report.RenderObject{
-			Object: c.Object, Verdict: v, Version: report.VersionPair{Base: integerVersion(c.Base), Head: integerVersion(c.Head)},
+		doc.Objects = append(doc.Objects, renderreport.RenderObject{
+			Object: c.Object, Verdict: v, Version: renderreport.VersionPair{Base: integerVersion(c.Base), Head: integerVersion(c.Head)},
 			SemanticVersion: semanticVersions(c.Base, c.Head),
 		})
 		doc.Summary.Objects++

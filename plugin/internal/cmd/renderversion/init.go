@@ -18,8 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // renderInitOptions are the flags of `render-version init`. A case is one set of inputs, and a render
@@ -122,7 +122,7 @@ func (o *renderInitOptions) Run(ctx context.Context) error {
 	reader := rendercheck.Reader{UnusedTemplates: func(names []string) {
 		fmt.Fprintf(o.ErrOut, "note: no case renders %s, so changes to these templates would go unnoticed. A case is one set of Helm values. "+
 			"To cover the templates, delete %s and run this command again with one --values FILE for each case, including a file that enables them.\n",
-			report.Clean(lists.JoinAtMost(names, 3)), o.pinFile)
+			display.Clean(lists.JoinAtMost(names, 3)), o.pinFile)
 	}}
 	head, err := reader.PinnedSide(ctx, o.pinFile, pin)
 	if errors.Is(err, helm.ErrMissingValues) {

@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	renderreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 type renderPinOptions struct {
@@ -100,7 +100,7 @@ func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 
 // savePin puts the version and digests of pinned into text, and writes that as the pin file. It returns
 // the report that `render-version check` would now give.
-func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, pinned render.Pinned) (*report.Render, error) {
+func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, pinned render.Pinned) (*renderreport.Render, error) {
 	for _, output := range c.Head.Outputs {
 		if len(output.Documents) == 0 {
 			return nil, fmt.Errorf("%s: case %s has no documents to pin: check its renders or values", o.pinFile, output.Case)

@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	renderreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // reportComparison reports whether the rendered output changed without a version bump. c has up to three
@@ -47,12 +47,12 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 }
 
 // renderDocument builds the report that compares the new output with the base, or else with the pin.
-func renderDocument(command string, c *render.Comparison) *report.Render {
+func renderDocument(command string, c *render.Comparison) *renderreport.Render {
 	base := c.Base
 	if base == nil && c.Pinned != nil {
 		base = c.Pinned.Side()
 	}
-	doc := &report.Render{
+	doc := &renderreport.Render{
 		Verdict: c.Verdict(), BaseVersion: integerVersion(base), HeadVersion: integerVersion(c.Head),
 		SemanticVersion: semanticVersions(base, c.Head), HeadFingerprint: c.Head.Digests.Fingerprint,
 	}
@@ -72,7 +72,7 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 }
 
 // recordCoverage records what was compared, so that comparing nothing does not count as a pass.
-func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
+func recordCoverage(doc *renderreport.Render, notCompared ...model.NotEvaluated) {
 	nothingCompared := model.NotEvaluated{
 		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
 	}
@@ -96,8 +96,8 @@ func integerVersion(side *render.Side) *int64 {
 	return &side.Version.Number
 }
 
-func semanticVersions(base, head *render.Side) report.SemanticVersionPair {
-	versions := report.SemanticVersionPair{Head: head.Version.Semantic}
+func semanticVersions(base, head *render.Side) renderreport.SemanticVersionPair {
+	versions := renderreport.SemanticVersionPair{Head: head.Version.Semantic}
 	if base != nil {
 		versions.Base = base.Version.Semantic
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 const notEvaluatedEffect = "If a check lacks the input that it needs, the report lists the check as not evaluated, and the check does not count as passed. " +
@@ -18,7 +18,7 @@ const optionalEffect = "This check is optional. If it lacks input, the report li
 	"but the command does not fail for that reason, even with --require-approval, --no-rollout or --require-complete."
 
 // evidenceText describes a kind of missing input, which reports list as "not evaluated".
-func evidenceText(kind evidence.Kind, style report.Style) []byte {
+func evidenceText(kind evidence.Kind, style display.Style) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%s (not evaluated)\n%s\n", style.Bold(kind.ID), style.Wrap(kind.Title, "", ""))
 	fmt.Fprintf(&b, "\n%s\n%s\n", style.Bold("FIX"), style.Wrap(kind.Fix, "  ", "  "))

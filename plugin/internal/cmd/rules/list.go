@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 type rulesListOptions struct {
@@ -63,9 +64,9 @@ func (o *rulesListOptions) Run() error {
 	switch o.output {
 	case "json":
 		list := lists.Map(o.rules, newRuleJSON)
-		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "RuleList", "items": list})
+		return o.JSON(map[string]any{"apiVersion": document.APIVersion, "kind": "RuleList", "items": list})
 	case "markdown":
-		_, err := o.Out.Write(ruleTable(o.rules, func(m model.Meta) string { return report.RuleURL(m.ID) }))
+		_, err := o.Out.Write(ruleTable(o.rules, func(m model.Meta) string { return ci.RuleURL(m.ID) }))
 		return err
 	}
 	w := printers.GetNewTabWriter(o.Out)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
 )
 
 // NewCommand builds `rules`.
@@ -46,7 +46,7 @@ type exampleJSON struct {
 }
 
 func newRuleJSON(m model.Meta) ruleJSON {
-	return ruleJSON{m.ID, m.Severity, m.Title, m.Why, m.Fix, m.Source, m.RunsIn, report.RuleURL(m.ID), newExampleJSON(m.Fails), newExampleJSON(m.Passes)}
+	return ruleJSON{m.ID, m.Severity, m.Title, m.Why, m.Fix, m.Source, m.RunsIn, ci.RuleURL(m.ID), newExampleJSON(m.Fails), newExampleJSON(m.Passes)}
 }
 
 func newExampleJSON(e model.Example) exampleJSON {

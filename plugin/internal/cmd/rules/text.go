@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // blockedGuide is the page for an author whom the gate blocks.
 const blockedGuide = "guides/blocked.md"
 
-func ruleText(m model.Meta, style report.Style) []byte {
+func ruleText(m model.Meta, style display.Style) []byte {
 	var b bytes.Buffer
 	paragraph := func(title, text string) {
 		fmt.Fprintf(&b, "\n%s\n", style.Bold(strings.ToUpper(title)))
@@ -44,7 +44,7 @@ func ruleText(m model.Meta, style report.Style) []byte {
 	return b.Bytes()
 }
 
-func exampleText(b *bytes.Buffer, title string, e model.Example, style report.Style) {
+func exampleText(b *bytes.Buffer, title string, e model.Example, style display.Style) {
 	fmt.Fprintf(b, "\n%s\n", style.Bold(strings.ToUpper(title)))
 	for _, f := range exampleFiles(e) {
 		fmt.Fprintf(b, "  %s\n", style.Faint(f.Name))

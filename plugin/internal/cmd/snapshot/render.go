@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // render returns the objects as Flux or Argo CD would apply them, ready to be stored for a hook: a Job
@@ -69,7 +69,7 @@ func (o *snapshotOptions) firstRenderError(workTree *pipeline.Side) error {
 }
 
 func (o *snapshotOptions) warnOfOmission(text string) {
-	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+text)))
+	fmt.Fprintln(o.ErrOut, display.Clean(o.Variables.Mask("warning: not in the snapshot: "+text)))
 }
 
 // omittedInstallations returns the installations of controllers that the snapshot leaves out. Their

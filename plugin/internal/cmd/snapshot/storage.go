@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	gatesnapshot "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // prepareForStorage turns rendered objects into those of a snapshot, which a hook in the cluster, such as
@@ -55,7 +55,7 @@ func (o *snapshotOptions) warnIfDefinitionsDiffer(earlier, object *model.Object)
 	}
 	warning := fmt.Sprintf("warning: %s %s/%s is defined more than once, and the snapshot holds only one of the definitions; pass only the manifests of one management cluster",
 		object.Kind, object.Namespace, object.Name)
-	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(warning)))
+	fmt.Fprintln(o.ErrOut, display.Clean(o.Variables.Mask(warning)))
 }
 
 // withPlaceholders puts variables such as ${NAME} back in place of two kinds of values: guessed ones,

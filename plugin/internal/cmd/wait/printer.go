@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // printer prints progress as lines or as JSON. A terminal gets fewer lines, and the live view below them.
@@ -46,7 +46,7 @@ func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
 // warn prints each warning once.
 func (p *printer) warn(warnings []string) {
 	for _, text := range warnings {
-		p.printOnce("warning: " + report.Clean(text))
+		p.printOnce("warning: " + display.Clean(text))
 	}
 }
 
@@ -65,7 +65,7 @@ func (p *printer) printOnce(line string) {
 func (p *printer) show(r *pollResult) error {
 	p.warn(r.warnings)
 	for _, notice := range r.notices {
-		p.printOnce(report.Clean(notice))
+		p.printOnce(display.Clean(notice))
 	}
 	if r.revisionCaveat != "" {
 		p.warn([]string{r.revisionCaveat})
@@ -171,7 +171,7 @@ func (p *printer) writeLines(now time.Time, events []feed.Event) error {
 	var text strings.Builder
 	at := now.UTC().Format(time.RFC3339)
 	for _, same := range lists.GroupBy(events, func(e feed.Event) string { return e.Message }) {
-		message := report.Clean(same[0].Message)
+		message := display.Clean(same[0].Message)
 		names := lists.Map(same, func(e feed.Event) string { return e.ID.String() })
 		switch {
 		case same[0].Type == feed.Error:
@@ -179,10 +179,10 @@ func (p *printer) writeLines(now time.Time, events []feed.Event) error {
 		case same[0].Type == feed.Revision:
 			text.WriteString(feed.WrapLine(p.Out, at+" "+message))
 		case len(same) >= minGroupedPools:
-			text.WriteString(feed.WrapLine(p.Out, fmt.Sprintf("%s %d pools: %s (%s)", at, len(same), message, report.Some(names, cli.DefaultLimit))))
+			text.WriteString(feed.WrapLine(p.Out, fmt.Sprintf("%s %d pools: %s (%s)", at, len(same), message, display.Some(names, cli.DefaultLimit))))
 		default:
 			for _, name := range names {
-				text.WriteString(feed.WrapLine(p.Out, at+" "+report.Clean(name)+" "+message))
+				text.WriteString(feed.WrapLine(p.Out, at+" "+display.Clean(name)+" "+message))
 			}
 		}
 	}
@@ -226,7 +226,7 @@ func (p *printer) finish(code int, result string, lines []string) error {
 	} else {
 		text := feed.WrapLine(p.Out, "Result: "+result)
 		for _, line := range lines {
-			text += feed.WrapLine(p.Out, "  "+report.Clean(line))
+			text += feed.WrapLine(p.Out, "  "+display.Clean(line))
 		}
 		_, err = io.WriteString(p.Out, text)
 	}
