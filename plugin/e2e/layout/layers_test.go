@@ -11,7 +11,7 @@ import (
 // and imports only its own row and those below. docs/architecture.md shows this table.
 var layers = [][]string{
 	{"cmd", "plugin"},
-	{"plugin/report", "plugin/internal/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
+	{"plugin/internal/report", "plugin/internal/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
 	{"plugin/source", "plugin/internal/catalog"},
 	{"plugin/internal/gate"},
 	{"checks"},

@@ -37,9 +37,9 @@ var forbidden = []struct {
 	{"/checks", impure, "rules are pure: no I/O, no command line, no client", nil},
 	{"/internal/model", impure, "the model is as pure as the rules that read it", []string{"net"}}, // to parse addresses
 	{"/internal/util/lists", impure, "the model is as pure as the rules that read it", nil},
-	{"/plugin/source", []string{module + "/plugin/report", module + "/cmd", "github.com/spf13/cobra"}, "sources only make snapshots", nil},
-	{"/plugin/config", []string{module + "/plugin/source", module + "/plugin/report", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "settings only decode", nil},
-	{"/plugin/report", []string{module + "/plugin/source", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "reports only write", []string{"k8s.io/client-go/util/jsonpath"}},
+	{"/plugin/source", []string{module + "/plugin/internal/report", module + "/cmd", "github.com/spf13/cobra"}, "sources only make snapshots", nil},
+	{"/plugin/config", []string{module + "/plugin/source", module + "/plugin/internal/report", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "settings only decode", nil},
+	{"/plugin/internal/report", []string{module + "/plugin/source", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "reports only write", []string{"k8s.io/client-go/util/jsonpath"}},
 	{"/plugin", []string{module + "/cmd"}, "commands do not import main packages", nil},
 }
 

@@ -19,9 +19,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/htmlpage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // drawn writes the report of the sample in a format.
