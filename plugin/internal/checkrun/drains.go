@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -14,7 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // forecastDrains reads the workload clusters of --workload, and adds to doc whether the nodes that a

@@ -11,12 +11,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Linter holds the options for finding and linting pool modules (Terraform modules that implement a

@@ -11,12 +11,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 type admissionDiffOptions struct{ *cli.Shared }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 const maxListedLines = 15

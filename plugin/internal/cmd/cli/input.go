@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // Sanitized wraps standard error so that no command or library can print secrets or CI workflow

@@ -11,13 +11,13 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/console"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	checkreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/conceal"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"

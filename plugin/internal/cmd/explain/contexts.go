@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 

@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // exporter serves Prometheus metrics for the latest poll of the cluster.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
@@ -20,7 +21,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // watchOptions are the flags of explain --watch.

@@ -12,10 +12,10 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/todo"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )

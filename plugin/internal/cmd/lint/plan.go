@@ -8,11 +8,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )

@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )

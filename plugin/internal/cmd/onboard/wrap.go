@@ -3,7 +3,7 @@ package onboard
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // pipedWidth is the line width when the output is not a terminal.

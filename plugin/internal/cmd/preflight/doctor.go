@@ -13,6 +13,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -22,7 +23,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 

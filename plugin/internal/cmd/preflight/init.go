@@ -16,13 +16,13 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // preflightInitOptions are the flags of `preflight init`, which generates a hook: a Job that checks

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"path"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // checkApprovalsDir compares the setting approvalsDir with the folder whose approvals the hook delivers. If they

@@ -7,13 +7,13 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 

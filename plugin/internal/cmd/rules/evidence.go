@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 const notEvaluatedEffect = "If a check lacks the input that it needs, the report lists the check as not evaluated, and the check does not count as passed. " +

@@ -5,8 +5,8 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // Assumption returns what the report assumes and the input cannot show, or "".

@@ -3,8 +3,8 @@ package check
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // noteRole says how the text report may abbreviate one of Check.Notes.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // Mermaid draws a flowchart of what rolls in each Cluster: the steps of an upgrade, with one node for

@@ -3,8 +3,8 @@ package check
 import (
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // missingInput is the first missing input that leaves it unknown whether machines roll. The verdict

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 

@@ -2,9 +2,9 @@ package check
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // unknownText returns the clause of the verdict that says what could not be evaluated, such as "38 pools

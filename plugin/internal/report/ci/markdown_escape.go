@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // escapeMarkdown keeps text plain, except that quoted code is shown as code.

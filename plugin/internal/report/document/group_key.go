@@ -3,8 +3,8 @@ package document
 import (
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // GroupKey is equal for findings, or "not evaluated" notes, that differ only in their object and position, so

@@ -2,7 +2,7 @@ package explain
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // payloadSection says what a rollout changes in the nodes' ignition payload (their boot configuration).

@@ -9,10 +9,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // ManyPools is the number of pools above which the table gets summaries by cluster and release.

@@ -3,8 +3,8 @@ package explain
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // fullLayout returns the table for pipes and -o wide, which drops no column to fit the terminal.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // Drawings lays out the HyperShift operator's decision trees for the HTML report. Each question and each

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 // checkCard is the collapsible box about one Cluster in the HTML report of `check`.

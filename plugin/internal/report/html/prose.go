@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 var codeSpan = regexp.MustCompile("`([^`]+)`")

@@ -1,6 +1,6 @@
 package html
 
-import "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 
 // Sizes in the timeline, in units of its SVG view box.
 const (

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 )
 
 // newMachineTimeline draws a bar for each revision of a Cluster API pool, such as a MachineSet, from its

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/display"
 )
 
 func TestPageOfMissingBump(t *testing.T) {
