@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // Explain determines the pool's rollout state and health from its linked objects. Package hazards adds

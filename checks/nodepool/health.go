@@ -3,8 +3,8 @@ package nodepool
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Health returns the health assessment that NodePools share with Cluster API pools. It is Unknown

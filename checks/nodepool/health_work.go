@@ -1,6 +1,6 @@
 package nodepool
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 
 // pendingWork tells a rollout from scaling. A MachineDeployment is incomplete during both, so it is a
 // rollout only if the conditions report an update, or machines are replaced.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 

@@ -1,6 +1,6 @@
 package nodepool
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 
 // rolloutPlan returns the stage of the pool's rollout and the number of machines that it has yet to
 // update.

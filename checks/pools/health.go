@@ -3,8 +3,8 @@ package pools
 import (
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Health is the assessment that Cluster API pools share with NodePools. Explain fills it.

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with the objects that belong to it.

@@ -1,8 +1,8 @@
 package pools
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // topologyFaults tells the health assessment why edits of the Cluster do not reach the pool. That blocks

@@ -5,8 +5,8 @@ import (
 	"os"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 

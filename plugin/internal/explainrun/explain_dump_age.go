@@ -6,9 +6,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // oldDumpAge is the age of its newest timestamp from which a dump may be out of date.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -3,8 +3,8 @@ package explainrun
 import (
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // progressTracker notices progress that has no timestamp, such as fewer pods left to drain.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 )
 

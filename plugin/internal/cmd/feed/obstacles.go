@@ -3,8 +3,8 @@ package feed
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/pool"
 )
 
 // ObstacleLog names each obstacle of a rollout once. A budget may refuse and allow evictions many times

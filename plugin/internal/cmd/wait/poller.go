@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/wallclock"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"

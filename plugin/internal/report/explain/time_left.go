@@ -6,7 +6,7 @@ import (
 
 	utilduration "k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // withTimeLeft adds the estimate to what happens next. Only the text report calls it, because the other

@@ -1,6 +1,6 @@
 package html
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 
 // healthTilesAndBar returns the top of the page of `explain`: a tile that counts the pools of each health, and
 // a stacked bar in which healths of the same color share a segment.
