@@ -11,8 +11,8 @@ package phrase
 // The sources that have several phrases.
 const (
 	wait        = "plugin/internal/cmd/wait"
-	arrival     = "plugin/internal/gate/arrival"
-	propagation = "plugin/internal/gate/propagation"
+	arrival     = "plugin/internal/waitrun/arrival"
+	propagation = "plugin/internal/waitrun/propagation"
 	admission   = "plugin/internal/cmd/admission"
 	install     = "plugin/internal/hooks/install"
 	syncPolicy  = install + "/templates/validating.yaml.tmpl"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/arrival"
 )
 
 // changeTracker detects, poll by poll, whether Flux, Argo CD or another tool has applied the fields that

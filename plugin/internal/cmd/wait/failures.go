@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 // failureGracePeriod is how long a pool may fail without progress before the command fails. Controllers

@@ -11,8 +11,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/arrival"
 )
 
 func TestHistoryCountsRelevantCommits(t *testing.T) {

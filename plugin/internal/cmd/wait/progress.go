@@ -5,7 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/pool"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 // minHealthyTime is how long a pool must be Healthy before later scaling is ignored. A topology's pool

@@ -19,8 +19,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 func withHealth(name string, h health.Health, available int) poolStatus {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 // The timelines of pools with their own manifests are in plugin/e2e/explain.

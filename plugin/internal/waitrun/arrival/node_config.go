@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 // addNodeConfigs handles a repository that has a ConfigMap with a MachineConfig or the like, but not the NodePools

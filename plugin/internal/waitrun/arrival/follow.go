@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
 // Follower tracks over successive polls whether a commit has reached the cluster. Right after a push, Flux
