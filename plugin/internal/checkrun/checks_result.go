@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"

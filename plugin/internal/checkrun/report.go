@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 )
 
 // revisionWaiter delays the preflight Job's check of a Flux Kustomization, the target, until other

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

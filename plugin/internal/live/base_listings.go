@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

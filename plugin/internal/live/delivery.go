@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

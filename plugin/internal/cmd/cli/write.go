@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/console"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	checkreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/conceal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"

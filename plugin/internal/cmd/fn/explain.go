@@ -17,8 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	explainreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 

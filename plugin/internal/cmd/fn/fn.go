@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	lintreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

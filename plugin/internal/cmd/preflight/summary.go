@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )

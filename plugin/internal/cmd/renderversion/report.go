@@ -6,7 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	renderreport "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/renderversion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 )
 
 const notEvaluatedEffect = "If a check lacks the input that it needs, the report lists the check as not evaluated, and the check does not count as passed. " +

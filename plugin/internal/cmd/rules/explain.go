@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 )
 
 type rulesExplainOptions struct {

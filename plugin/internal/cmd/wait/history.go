@@ -11,7 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -15,8 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 )
 
 // Options are the flags of `wait`.

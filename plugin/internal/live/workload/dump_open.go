@@ -17,7 +17,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 )
 
 // Owner identifies the Job that created a report. Kubernetes deletes the report with the Job, so that

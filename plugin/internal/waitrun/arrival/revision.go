@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 )
 
 // statusLag is how long after a write Flux's status may take to show the revision.

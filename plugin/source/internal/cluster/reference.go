@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 )
 
 const parallelGets = 16

@@ -10,7 +10,7 @@ import (
 	"github.com/klauspost/compress/gzip" // inflates faster than the standard library
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )

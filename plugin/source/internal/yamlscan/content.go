@@ -2,7 +2,7 @@ package yamlscan
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 )
 
 // recordContent records what a file of the command line holds. A failed `kubectl get > pools.yaml` leaves
