@@ -71,7 +71,7 @@ func TestEveryLimitHasACase(t *testing.T) {
 }
 
 func TestManualHasTheLimits(t *testing.T) {
-	const page = "../../../docs/time-limits.md"
+	const page = "../../docs/time-limits.md"
 	text, err := os.ReadFile(page)
 	require.NoError(t, err)
 

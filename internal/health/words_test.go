@@ -54,7 +54,7 @@ func (r caseRun) values(flag string) []string {
 // explainCases are the inputs of all runs of explain that read files and are not refused.
 func explainCases(t *testing.T) []dump {
 	t.Helper()
-	paths, err := filepath.Glob("../../../testdata/cases/*/*/case.json")
+	paths, err := filepath.Glob("../../testdata/cases/*/*/case.json")
 	require.NoError(t, err)
 	var out []dump
 	for _, path := range paths {

@@ -53,18 +53,10 @@ func (p accuracyPage) harmlessBlocked() int {
 	return p.unrelated.otherwiseBlocked + p.related.otherwiseBlocked
 }
 
-// releaseIn returns the release that the figures of a page describe.
-func releaseIn(t *testing.T, page string) string {
-	t.Helper()
-	match := regexp.MustCompile(`(?:the gate of|Each figure describes) (v\d+\.\d+\.\d+)`).FindStringSubmatch(page)
-	require.NotNil(t, match, "the page names no release")
-	return match[1]
-}
-
 func TestFiguresOfAccuracyFollowFromItsTable(t *testing.T) {
 	page := readAccuracyPage(t)
 
-	assertSaysf(t, page.text, "We ran the gate of %s on %d commits", releaseIn(t, page.text), page.harmful()+page.harmless())
+	assertSaysf(t, page.text, "we ran the gate on %d commits", page.harmful()+page.harmless())
 	assertSaysf(t, page.text, "The gate blocked all %d.", page.harmful())
 	assertSaysf(t, page.text, "Of those, %d got the expected verdict.", page.rolling.right+page.refused.right)
 	assertSaysf(t, page.text, "the %d harmless commits", page.harmless())
@@ -97,7 +89,7 @@ func TestFigureOfReadmeForANewRepositoryMatchesAccuracy(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	page := fixture.Read(t, filepath.Join(top, "docs", "accuracy.md"))
 
-	match := regexp.MustCompile(`In (\w+) repositories, the generated CI job of v\S+ blocked (\d+) of (\d+) commits`).FindStringSubmatch(page)
+	match := regexp.MustCompile(`In (\w+) repositories, the generated CI job blocked (\d+) of (\d+) commits`).FindStringSubmatch(page)
 	require.NotNil(t, match, "accuracy.md has no figure for a new repository")
 	repositories, blocked, all := match[1], firstInteger(t, match[2]), firstInteger(t, match[3])
 

@@ -34,13 +34,8 @@ func TestIndexListsEveryPage(t *testing.T) {
 
 // parentOf returns the page that leads to a page which the index does not list.
 func parentOf(page string) (parent string, found bool) {
-	switch folder := path.Dir(page); {
-	case folder == "docs/reference", folder == "docs/providers", folder == "docs/limits":
-		return folder + ".md", true
-	case page == "docs/architecture.md":
-		return "CONTRIBUTING.md", true
-	}
-	return "", false
+	folder := path.Dir(page)
+	return folder + ".md", slices.Contains([]string{"docs/reference", "docs/providers", "docs/limits"}, folder)
 }
 
 var (
@@ -74,9 +69,6 @@ func TestPagesForUsersLinkToNoPackage(t *testing.T) {
 	allowedSections := []string{"add-a-provider", "add-an-advisory", "time-left"}
 
 	for _, page := range manualPages(t) {
-		if page == "docs/architecture.md" {
-			continue
-		}
 		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, page)), -1) {
 			target := path.Join(path.Dir(page), link[1])
 			if !strings.Contains(target, "/testdata/") && !slices.Contains(allowedSections, link[2]) {
@@ -95,10 +87,10 @@ func headingAnchors(text string) []string {
 	return anchors
 }
 
-// contributorPages lists CONTRIBUTING.md, and the READMEs beside the code to which it leads.
+// contributorPages lists CONTRIBUTING.md and ARCHITECTURE.md, and the READMEs beside the code to which they lead.
 func contributorPages(t *testing.T) []string {
 	t.Helper()
-	pages := []string{"CONTRIBUTING.md"}
+	pages := []string{"CONTRIBUTING.md", "ARCHITECTURE.md"}
 	for i := 0; i < len(pages); i++ {
 		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, pages[i])), -1) {
 			page := filepath.Join(filepath.Dir(pages[i]), link[1])

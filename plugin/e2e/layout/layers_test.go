@@ -8,18 +8,19 @@ import (
 )
 
 // layers lists folders from the top. A package belongs to the longest folder that holds it,
-// and imports only its own row and those below. docs/architecture.md shows this table.
+// and imports only its own row and those below. ARCHITECTURE.md shows this table.
 var layers = [][]string{
 	{"cmd", "plugin"},
-	{"plugin/internal/report", "plugin/internal/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
+	{"plugin/internal/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
 	{"plugin/source", "plugin/internal/catalog"},
-	{"plugin/internal/gate"},
+	{"plugin/internal/gate", "plugin/internal/coverage", "plugin/internal/evidence", "plugin/internal/synced"},
 	{"checks"},
 	{"internal/e2e"},
+	{"internal/health"},
 	{"internal/pipeline"},
 	{"internal/render"},
 	{"internal/repo"},
-	{"internal/model", "internal/util", "internal/demo", "gitops"},
+	{"internal/model", "internal/display", "internal/util", "internal/demo", "gitops"},
 }
 
 func within(name string, folders ...string) bool {
@@ -52,7 +53,7 @@ func TestLayers(t *testing.T) {
 		}
 
 		own := layerOf(name)
-		assert.GreaterOrEqual(t, own, 0, "%s is in no layer: move it into a folder of docs/architecture.md", name)
+		assert.GreaterOrEqual(t, own, 0, "%s is in no layer: move it into a folder of ARCHITECTURE.md", name)
 
 		for _, path := range p.Imports {
 			imported, ours := strings.CutPrefix(path, module+"/")

@@ -36,6 +36,7 @@ var forbidden = []struct {
 }{
 	{"/checks", impure, "rules are pure: no I/O, no command line, no client", nil},
 	{"/internal/model", impure, "the model is as pure as the rules that read it", []string{"net"}}, // to parse addresses
+	{"/internal/health", impure, "health is judged without I/O", []string{"net"}},
 	{"/internal/util/lists", impure, "the model is as pure as the rules that read it", nil},
 	{"/plugin/source", []string{module + "/plugin/internal/report", module + "/cmd", "github.com/spf13/cobra"}, "sources only make snapshots", nil},
 	{"/plugin/config", []string{module + "/plugin/source", module + "/plugin/internal/report", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "settings only decode", nil},

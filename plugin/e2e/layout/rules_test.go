@@ -49,7 +49,7 @@ func sourcesByName(t *testing.T) map[string][]string {
 	root := os.DirFS("../../..")
 	sources := map[string][]string{}
 
-	for _, folder := range []string{"checks", "internal/model", "plugin/internal/gate"} {
+	for _, folder := range []string{"checks", "internal/model", "internal/health", "plugin/internal/gate", "plugin/internal/coverage", "plugin/internal/evidence"} {
 		err := fs.WalkDir(root, folder, func(name string, entry fs.DirEntry, err error) error {
 			if err != nil || path.Ext(name) != ".go" {
 				return err

@@ -15,7 +15,7 @@ import (
 var writtenID = regexp.MustCompile(`(?:NotEvaluated\{+\s*ID:|Evidence:|Evidence =|\bnoteMissingInput\(|\bmissingInputNote\(p,)\s*"([a-z-]+)"`)
 
 func TestEveryIDInTheSourceIsDescribed(t *testing.T) {
-	root := os.DirFS("../../../..")
+	root := os.DirFS("../../..")
 	files := map[string]string{}
 	collect := func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || !isProductSource(name) {
