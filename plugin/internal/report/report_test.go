@@ -11,9 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/reporttest"
 )
 
@@ -114,7 +116,7 @@ func TestCompact(t *testing.T) {
 	assert.Len(t, tree.NotEvaluated, 1)
 	assert.Less(t, len(short), len(whole)/2)
 	for _, data := range [][]byte{whole, short, render(t, "yaml", doc, c)} {
-		m := &Merged{}
+		m := &merge.Merged{}
 		require.NoError(t, m.Merge(data, "a.json"))
 		m.Seal()
 		assert.Equal(t, doc.Summary, m.Summary)
@@ -123,7 +125,7 @@ func TestCompact(t *testing.T) {
 }
 
 func TestGoldenText(t *testing.T) {
-	for name, style := range map[string]Style{
+	for name, style := range map[string]display.Style{
 		"table.txt":       {},
 		"table-80.txt":    {Width: 80},
 		"table-160.txt":   {Width: 160},
