@@ -135,7 +135,7 @@ var (
 		argocd-namespace argocd-server argocd-server-name argocd-service assume base-ref chart-credentials checks ci cluster
 		color configmap-namespace contexts contract controllers dir emit exempt-group fail-on feature-gates fetch-allow
 		field-selector flux-namespace health hosted-cluster ignore ignore-path image image-pull-secret kube-version
-		kustomization metrics-address name namespace-selector not-before now operator operator-generation output
+		kustomization machine-kinds metrics-address name namespace-selector not-before now operator operator-generation output
 		plugin-repository plugin-version preflight profile project reason report revision role rolls runtime secret
 		secret-path selector service-account set shard sort-by state stuck-after termination-log unrelated until upgrade
 		version-key write-baseline`)

@@ -40,6 +40,9 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 				continue
 			}
 			tried[path] = true
+			if slices.ContainsFunc(live, func(o reapply.Object) bool { return o["apiVersion"] == "karpenter.sh/v1" }) {
+				flags = append(flags, "--prune=false") // The derived manifests lack the pools of other managers.
+			}
 			t.Run(strings.TrimPrefix(path, root+"/"), func(t *testing.T) {
 				gate := reapply.Gate{Main: plugin.Main, Args: append(flags, "--base", path)}
 				rolling := reapply.Rolling(t, applied)

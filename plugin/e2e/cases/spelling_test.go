@@ -41,6 +41,7 @@ func TestAPIVersionChangesNoAnswer(t *testing.T) {
 	differOnPurpose := []string{
 		"v72-pin-in-v1beta1",      // the released conversion knows no pins
 		"v1beta1-after-removal-a", // the API version is the finding
+		"reference-uid-a",         // v1beta2 has no uid, and shows a release that ignores it
 	}
 	for _, c := range casesOnPlainFiles(t, "apiVersion: cluster.x-k8s.io/v1beta1") {
 		if slices.Contains(differOnPurpose, c.name) {

@@ -72,7 +72,8 @@ spec:
 		{name: "the manifest of an add-on", object: configMap + "{a.yaml: '{apiVersion: v1, kind: Service, metadata: {name: a, labels: {control-plane: OLD}}}'}"},
 		{name: "a Deployment reads it", object: variable + workload},
 		{name: "the source is unrelated", object: variable, flags: " --unrelated platform"},
-		{name: "the chart of an add-on", object: variable, unrendered: strings.Replace(application, "path:", "chart:", 1)},
+		{name: "the chart of an add-on", object: variable, unrendered: strings.Replace(application, "path:", "chart:", 1), wantUnknown: true},
+		{name: "another variable beside that chart", object: configMap + "{OWNER: OLD}", unrendered: strings.Replace(application, "path:", "chart:", 1)},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
