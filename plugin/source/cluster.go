@@ -46,11 +46,11 @@ func Roles() (map[string][]byte, error) { return cluster.Roles() }
 // PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return cluster.PoolResources() }
 
-// ClusterPoolResources returns Clusters, MachinePools and control planes.
-func ClusterPoolResources() []Resource { return cluster.ClusterPoolResources() }
+// ResourcesOfClusterPools returns Clusters, MachinePools and control planes.
+func ResourcesOfClusterPools() []Resource { return cluster.ResourcesOfClusterPools() }
 
-// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
-func ClusterNames() []Resource { return cluster.ClusterNames() }
+// NamesOfClusters returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func NamesOfClusters() []Resource { return cluster.NamesOfClusters() }
 
 // PoolNames returns all kinds of pools, for dividing them among shards.
 func PoolNames() []Resource { return cluster.PoolNames() }

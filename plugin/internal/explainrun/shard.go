@@ -80,7 +80,7 @@ func clusterNameOf(o *model.Object) string {
 // readShard lists the names of the clusters in some namespaces (nil for all). It returns the shard's
 // filter, and the namespaces in which the shard has clusters.
 func readShard(ctx context.Context, c *source.Cluster, shard explain.Shard, namespaces []string) (*shardFilter, []string, error) {
-	clusters, err := live.ClusterNames(ctx, c, namespaces)
+	clusters, err := live.NamesOfClusters(ctx, c, namespaces)
 	if err != nil {
 		return nil, nil, err
 	}

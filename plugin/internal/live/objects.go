@@ -118,7 +118,7 @@ func (conn *Connection) Names(ctx context.Context) ([]*model.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	reading, err := c.List(ctx, listings(slices.Concat(source.ClusterNames(), source.PoolNames()), nil, nil))
+	reading, err := c.List(ctx, listings(slices.Concat(source.NamesOfClusters(), source.PoolNames()), nil, nil))
 	if err != nil {
 		return nil, err
 	}

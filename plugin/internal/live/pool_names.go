@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ClusterNames lists the metadata of the clusters in some namespaces or, without any, in all.
-func ClusterNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
-	return c.List(ctx, listings(source.ClusterNames(), namespaces, nil))
+// NamesOfClusters lists the metadata of the clusters in some namespaces or, without any, in all.
+func NamesOfClusters(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
+	return c.List(ctx, listings(source.NamesOfClusters(), namespaces, nil))
 }
 
 // PoolNames lists the pools in some namespaces or, without any, in all.

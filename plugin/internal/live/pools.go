@@ -95,7 +95,7 @@ const ManagementClusterHint = "is this the management cluster?"
 // HyperShift if it is installed.
 func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
 	hyperShift := source.PoolResources()        // NodePools and HostedClusters
-	clusterAPI := source.ClusterPoolResources() // Clusters first, then MachinePools and control planes
+	clusterAPI := source.ResourcesOfClusterPools() // Clusters first, then MachinePools and control planes
 	for _, r := range hyperShift {
 		if !r.Primary { // Only an essential kind, such as NodePool, shows whether HyperShift is installed.
 			continue

@@ -132,11 +132,11 @@ func bootstrapConfig(kind string) Resource {
 // PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return append([]Resource{}, hyperShiftPoolResources...) }
 
-// ClusterPoolResources returns Clusters, MachinePools and control planes.
-func ClusterPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
+// ResourcesOfClusterPools returns Clusters, MachinePools and control planes.
+func ResourcesOfClusterPools() []Resource { return append([]Resource{}, clusterPoolResources...) }
 
-// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
-func ClusterNames() []Resource {
+// NamesOfClusters returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func NamesOfClusters() []Resource {
 	return readableIfInstalled(slices.Concat(hyperShiftPoolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
 }
 
