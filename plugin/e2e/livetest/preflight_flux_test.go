@@ -143,7 +143,7 @@ func TestPreflightOnShardedFlux(t *testing.T) {
 	require.Len(t, initWarnings(o.generate("flux"), gated), 1, "it applies itself")
 }
 
-func TestDoctorAcceptsAReleasedRole(t *testing.T) {
+func TestDoctorNamesWhatAReleasedRoleLacks(t *testing.T) {
 	released, err := os.ReadFile("../parity/testdata/v0.18.0/flux.yaml")
 	require.NoError(t, err)
 	const role = "rollout-pin.tenant.sharded"
@@ -155,10 +155,10 @@ func TestDoctorAcceptsAReleasedRole(t *testing.T) {
 	o.define("", "HetznerBareMetalHost.infrastructure.cluster.x-k8s.io/v1beta1")
 	o.put(namespaces("flux", "tenant") + shardedFlux)
 	o.install("flux")
-	hasRBACProblem := func() bool { return slices.ContainsFunc(o.doctor(o.admin).results["problem"], ofCheck("rbac").matches) }
 
-	o.patch("", "clusterrole/"+role, `{"rules": []}`)
-	require.Eventually(t, hasRBACProblem, patience, 100*time.Millisecond)
 	o.put(strings.ReplaceAll(string(released), "rollout-pin.flux-system.clusters", role))
-	require.Eventually(t, func() bool { return !hasRBACProblem() }, patience, 100*time.Millisecond)
+	namesMissingKind := func() bool {
+		return slices.ContainsFunc(o.doctor(o.admin).results["problem"], ofCheck("rbac", "machinehealthchecks").matches)
+	}
+	require.Eventually(t, namesMissingKind, patience, 100*time.Millisecond)
 }
