@@ -94,7 +94,7 @@ const ManagementClusterHint = "is this the management cluster?"
 // poolAndClusterResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
 // HyperShift if it is installed.
 func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
-	hyperShift := source.PoolResources()        // NodePools and HostedClusters
+	hyperShift := source.PoolResources()           // NodePools and HostedClusters
 	clusterAPI := source.ResourcesOfClusterPools() // Clusters first, then MachinePools and control planes
 	for _, r := range hyperShift {
 		if !r.Primary { // Only an essential kind, such as NodePool, shows whether HyperShift is installed.
