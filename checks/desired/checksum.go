@@ -15,13 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-const checksumPrefix = format.ChecksumPrefix
-
 // checksum returns the stand-in for a value that may be secret. It shows whether the value changed, but
 // at two bytes is too short to reveal it.
 func checksum(path, text string) string {
 	sum := sha256.Sum256([]byte(path + "\x00" + text))
-	return checksumPrefix + hex.EncodeToString(sum[:2])
+	return format.ChecksumPrefix + hex.EncodeToString(sum[:2])
 }
 
 // pathNode is a YAML node with its place in the manifest. For the value in
@@ -40,7 +38,7 @@ type pathNode struct {
 // isPrivate reports whether a scalar of o may be secret, and so must be replaced by a checksum.
 func (p pathNode) isPrivate(o *model.Object) bool {
 	switch tag := p.ShortTag(); {
-	case strings.HasPrefix(p.Value, checksumPrefix):
+	case strings.HasPrefix(p.Value, format.ChecksumPrefix):
 		return false
 	case tag == "!!binary":
 		return true
@@ -108,7 +106,7 @@ func LeaveOut(o *model.Object, secret func(text string) bool) *model.Object {
 	edited := false
 	pathNode{Node: root}.forEachScalar(func(p pathNode) {
 		isSpecString := strings.HasPrefix(p.path, "spec.") && p.ShortTag() == "!!str"
-		if isSpecString && !strings.HasPrefix(p.Value, checksumPrefix) && secret(p.Value) {
+		if isSpecString && !strings.HasPrefix(p.Value, format.ChecksumPrefix) && secret(p.Value) {
 			p.replaceWithChecksum()
 			edited = true
 		}

@@ -18,13 +18,13 @@ import (
 
 // Reads reports whether a kind can be part of a desired state.
 func Reads(gk model.GroupKind) bool {
-	return rollout.Reads(gk) || gk.Group == nodepool.NodePoolKind.Group || gk == nodepool.ConfigMapKind
+	return rollout.Reads(gk) || gk.Group == model.NodePoolKind.Group || gk == nodepool.ConfigMapKind
 }
 
 // Objects returns the objects of s, without the ConfigMaps that no NodePool references.
 func Objects(s *model.Snapshot) []*model.Object {
 	referenced := map[[2]string]bool{}
-	for _, pool := range s.List(nodepool.NodePoolKind, "") {
+	for _, pool := range s.List(model.NodePoolKind, "") {
 		for _, ref := range slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items()) {
 			referenced[[2]string{pool.Namespace, ref.Get("name").Text()}] = true
 		}

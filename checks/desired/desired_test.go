@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
 const template = `apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
@@ -55,7 +56,7 @@ func TestTextsThatAreLeftOut(t *testing.T) {
 
 	changed := reduced(t, snapshot(t, strings.Replace(template, "content: hunter2", "content: hunter3", 1)))
 	content := restored(snapshot(t, changed), base).All()[0].Follow("spec.template.spec.files[0].content").Text()
-	assert.True(t, strings.HasPrefix(content, checksumPrefix), content)
+	assert.True(t, strings.HasPrefix(content, format.ChecksumPrefix), content)
 }
 
 func manifest(apiVersion, kind, spec string) string {
@@ -132,7 +133,7 @@ func TestWhatRulesNeedStays(t *testing.T) {
 		class(`{variables: [{name: a, schema: {openAPIV3Schema: {properties: {credentials: {type: object, required: [user]}}}}}]}`),
 		class(`{patches: [{definitions: [{jsonPatches: [{path: /spec/ami, valueFrom: {template: "id: {{ .a | default \"ami-0123456789abcdef0\" }}"}}]}]}]}`),
 	} {
-		assert.NotContains(t, reduced(t, snapshot(t, text)), checksumPrefix)
+		assert.NotContains(t, reduced(t, snapshot(t, text)), format.ChecksumPrefix)
 	}
 }
 

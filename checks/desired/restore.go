@@ -23,7 +23,7 @@ func Restore(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef)
 	keysByKind := map[kindInNamespace]keyIndex{}
 	for _, o := range wanted.All() {
 		lacksKeys := o.Mentions(format.KeyChecksumPrefix)
-		if !lacksKeys && !o.Mentions(checksumPrefix) {
+		if !lacksKeys && !o.Mentions(format.ChecksumPrefix) {
 			continue
 		}
 		c := &editedCopy{original: o, root: o.Node()}
@@ -101,7 +101,7 @@ type checksumIndex map[string]map[string][]checksumField
 func (c *editedCopy) checksumFields() checksumIndex {
 	found := checksumIndex{}
 	format.Scalars(c.root, func(path string, n *yaml.Node) {
-		if strings.HasPrefix(n.Value, checksumPrefix) {
+		if strings.HasPrefix(n.Value, format.ChecksumPrefix) {
 			found.add(path, checksumField{n, c})
 		}
 	})

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
 // talosTemplates has a template for each list of patches, and a snapshot of these.
@@ -44,7 +45,7 @@ func TestRenamedTemplatesGetTheirOwnTexts(t *testing.T) {
 	var got []string
 	for _, o := range restored.All() {
 		for _, patch := range o.Get("spec", "template", "spec", "strategicPatches").Items() {
-			if strings.HasPrefix(patch.Text(), checksumPrefix) {
+			if strings.HasPrefix(patch.Text(), format.ChecksumPrefix) {
 				got = append(got, "left out")
 			} else {
 				got = append(got, patch.Text())

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // markNewerProviderAssumptions handles a module that requires a newer major version of a Terraform
@@ -44,10 +45,7 @@ func mentionsResource(f *model.Finding, n *flow.Node) bool {
 }
 
 func newerProviderNote(described *provider.File, required provider.Release) model.NotEvaluated {
-	var rules []string
-	for _, r := range slices.Concat(poolRules(), policyRules()) {
-		rules = append(rules, r.Meta.ID)
-	}
+	rules := lists.Map(slices.Concat(poolRules(), policyRules()), func(r Rule) string { return r.Meta.ID })
 	return model.NotEvaluated{
 		ID: "provider-newer-major", Rules: rules,
 		Because: fmt.Sprintf("the module requires provider %s %s, which is newer than the releases that lint knows (%s), so lint assumes the behaviour of version %d",

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func outputProviderIDFormat() Rule {
@@ -100,12 +101,7 @@ var distributionIDForms = []table.IDForm{
 }
 
 func distributionIDForm(id string) (form table.IDForm, found bool) {
-	for _, form := range distributionIDForms {
-		if strings.HasPrefix(id, form.Prefix) {
-			return form, true
-		}
-	}
-	return table.IDForm{}, false
+	return lists.Find(distributionIDForms, func(form table.IDForm) bool { return strings.HasPrefix(id, form.Prefix) })
 }
 
 // expectedIDForm returns the form that an ID with this beginning must have, and who assigns that form.

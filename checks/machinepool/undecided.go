@@ -38,12 +38,7 @@ func firstUnverified(n *flow.Node, rolls []flow.Roll) (_ flow.Roll, found bool) 
 	if !isVerifiedType(n) || len(n.Open()) > 0 { // An unknown value may turn the effect off.
 		return flow.Roll{}, false
 	}
-	for _, r := range rolls {
-		if r.Effect.Unverified {
-			return r, true
-		}
-	}
-	return flow.Roll{}, false
+	return lists.Find(rolls, func(r flow.Roll) bool { return r.Effect.Unverified })
 }
 
 // noteUndecidedFlow adds not-evaluated notes that say why the effect of an input on a scaling group is

@@ -51,7 +51,7 @@ func completionFaults(p *Pool) []health.Fault {
 		message += ", but a known bug can prevent that: " + kubeletMismatchReason
 	}
 
-	f := p.findingAt(p.Object, p.Object.Get("metadata", "annotations", AnnotationCompleted), "", message)
+	f := p.FindingAt(p.Object, p.Object.Get("metadata", "annotations", AnnotationCompleted), "", message)
 	return []health.Fault{{Step: health.RecordCompletion, Object: p.Object, Advisory: true, Rule: "nodepool/completion-not-recorded", Finding: &f}}
 }
 

@@ -2,6 +2,7 @@ package nodepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -48,7 +49,7 @@ func (p *Pool) InPlaceFailure() (Condition, bool) {
 // Describe returns what is wrong with a blocker (an object that holds up the pool), as the rest of a
 // sentence that begins with the object's name.
 func Describe(b health.Blocker) string {
-	isMachine := b.Object.GroupKind() == machineKind
+	isMachine := b.Object.GroupKind() == model.MachineKind
 	switch {
 	case b.Reason == health.ByPause && b.Remedy == "":
 		return "is paused: remove its annotation " + wellknown.PausedAnnotation

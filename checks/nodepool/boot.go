@@ -38,8 +38,8 @@ func (p *Pool) unverifiableFault(rule string) health.Fault {
 	return health.Fault{Step: health.ServePayload, Object: p.Object, Rule: rule, Advisory: true}
 }
 
-// findingAt returns a finding about the pool, positioned at a value in one of its objects.
-func (p *Pool) findingAt(o *model.Object, at model.Value, subject, message string) model.Finding {
+// FindingAt returns a finding about the pool, positioned at a value in one of its objects.
+func (p *Pool) FindingAt(o *model.Object, at model.Value, subject, message string) model.Finding {
 	f := model.Finding{Object: p.Object.Ref(), Subject: subject, Message: message, Position: o.At(at)}
 	if o == p.Object {
 		f.Field = at.Path()
@@ -62,10 +62,10 @@ func missingTokenFaults(p *Pool) []health.Fault {
 			return []health.Fault{p.unverifiableFault(rule)}
 		}
 
-		f := p.findingAt(p.Object, p.Object.Value, name,
+		f := p.FindingAt(p.Object, p.Object.Value, name,
 			"token Secret "+name+" does not exist"+cannotDownload)
 		if w := p.Workload; w != nil && w.Hash == hash {
-			f = p.findingAt(w.Object, workloadUser(w).at, name,
+			f = p.FindingAt(w.Object, workloadUser(w).at, name,
 				"the machines of "+p.WorkloadName()+" need token Secret "+name+", which does not exist"+cannotDownload)
 		}
 		faults = append(faults, p.bootFault(rule, "SecretMissing", fix.TokenMissing, f))
@@ -106,7 +106,7 @@ func staleBearerFaults(p *Pool) []health.Fault {
 		}
 
 		s := u.Secret
-		f := p.findingAt(s.Object, s.Object.Get("metadata", "name"), s.Name,
+		f := p.FindingAt(s.Object, s.Object.Get("metadata", "name"), s.Name,
 			"the token in Secret "+s.Name+" is too old"+cannotDownload)
 		faults = append(faults, p.bootFault("nodepool/bearer-stale", "TokenStale", fix.BearerStale, f))
 	}

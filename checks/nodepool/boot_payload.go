@@ -30,7 +30,7 @@ func payloadFaults(p *Pool) []health.Fault {
 		return nil
 	}
 
-	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
+	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.FindingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Quote the NodePool's own condition if it shows a problem. Otherwise take only its lastTransitionTime.
 	condition := conditions.Of(p.Object).Get(ValidPayload)
 	if conditions.IsAbnormal(condition) { // It shows a problem.

@@ -11,7 +11,7 @@ import (
 func (secret bootstrapSecret) strandedMachine(p *Pool) (*model.Object, bool) {
 	u := secret.reportedUser()
 	poolUsesAnother := p.Workload != nil && p.Workload.Reference != secret.name
-	return u.object, poolUsesAnother && u.needsSecret && u.object.GroupKind() == machineKind
+	return u.object, poolUsesAnother && u.needsSecret && u.object.GroupKind() == model.MachineKind
 }
 
 // isLeftToRollout reports whether only stranded Machines need the Secret, and a rolling update will remove them.

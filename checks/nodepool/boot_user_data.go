@@ -164,7 +164,7 @@ func (secret bootstrapSecret) remedy(p *Pool) string {
 
 func (secret bootstrapSecret) missingFinding(p *Pool) model.Finding {
 	named := secret.reportedUser()
-	f := p.findingAt(named.object, named.at, secret.name, secret.missingMessage(p))
+	f := p.FindingAt(named.object, named.at, secret.name, secret.missingMessage(p))
 	for _, u := range secret.users {
 		subject := u.object.Kind + "/" + u.object.Name
 		f.Related = append(f.Related, model.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the Secret"})
@@ -193,7 +193,7 @@ func (secret bootstrapSecret) withKubeVirtAdvice(p *Pool, f model.Finding) model
 }
 
 func (secret bootstrapSecret) inPlaceReplacementAdvice(p *Pool) string {
-	machines := lists.FilterMap(secret.users, func(u secretUser) (*model.Object, bool) { return u.object, u.object.GroupKind() == machineKind })
+	machines := lists.FilterMap(secret.users, func(u secretUser) (*model.Object, bool) { return u.object, u.object.GroupKind() == model.MachineKind })
 	if advice := health.AdviceAgainstDeleting(p.healthObjects(), machines...); advice != "" {
 		return "an in-place upgrade replaces none of these Machines; " + advice
 	}

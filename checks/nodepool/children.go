@@ -29,7 +29,7 @@ func (l *linker) linkWorkload(p *Pool) {
 // poolMachines finds the pool's Machines by their annotation and, if a dump lacks it, by their owning
 // MachineSet.
 func (l *linker) poolMachines(p *Pool) []*Machine {
-	list := slices.Clone(l.childrenByPool[machineKind][p.ID()])
+	list := slices.Clone(l.childrenByPool[model.MachineKind][p.ID()])
 	sets := p.Revisions
 	if p.Workload != nil {
 		sets = append(slices.Clone(sets), p.Workload)
@@ -69,8 +69,8 @@ func (l *linker) recordWhichKindsAreComplete(p *Pool) {
 	p.Has = Completeness{
 		HostedCluster: l.snapshot.Complete(HostedClusterKind, p.Namespace),
 		Workload:      l.snapshot.Complete(p.workloadKind(), ns),
-		Revisions:     l.snapshot.Complete(MachineSetKind, ns),
-		Machines:      l.snapshot.Complete(machineKind, ns),
+		Revisions:     l.snapshot.Complete(model.MachineSetKind, ns),
+		Machines:      l.snapshot.Complete(model.MachineKind, ns),
 		Secrets:       l.snapshot.Complete(SecretKind, ns),
 	}
 }

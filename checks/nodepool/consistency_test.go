@@ -164,7 +164,7 @@ func TestAnswersAreCoherent(t *testing.T) {
 			what := fmt.Sprintf("seed %d", seed)
 			requireCoherent(t, snapshot(t, text, SecretKind), Parameters{Now: o.clock}, what+"\n"+text)
 			text = scramble(o.r, text)
-			requireCoherent(t, snapshot(t, text, MachineDeploymentKind, SecretKind), Parameters{Now: o.clock}, what+", scrambled\n"+text)
+			requireCoherent(t, snapshot(t, text, model.MachineDeploymentKind, SecretKind), Parameters{Now: o.clock}, what+", scrambled\n"+text)
 		}
 	}
 }

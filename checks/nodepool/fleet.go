@@ -20,7 +20,7 @@ func NewFleet(s *model.Snapshot, params Parameters) *Fleet {
 
 // Pools links every NodePool, sorted by namespace and name.
 func (f *Fleet) Pools() []*Pool {
-	return lists.Map(f.snapshot.List(NodePoolKind, ""), f.Pool)
+	return lists.Map(f.snapshot.List(model.NodePoolKind, ""), f.Pool)
 }
 
 // Claims reports whether an object is the workload of a NodePool.

@@ -11,14 +11,10 @@ import (
 
 // Kinds that take part in an explanation.
 var (
-	NodePoolKind          = model.NodePoolKind
-	HostedClusterKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
-	hostedControlKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
-	MachineDeploymentKind = model.MachineDeploymentKind
-	MachineSetKind        = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-	machineKind           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
-	SecretKind            = model.GroupKind{Kind: "Secret"}
-	ConfigMapKind         = model.GroupKind{Kind: "ConfigMap"}
+	HostedClusterKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
+	hostedControlKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
+	SecretKind        = model.GroupKind{Kind: "Secret"}
+	ConfigMapKind     = model.GroupKind{Kind: "ConfigMap"}
 )
 
 const payloadKind = "IgnitionPayload"

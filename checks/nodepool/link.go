@@ -42,12 +42,12 @@ func newLinker(s *model.Snapshot, params Parameters) linker {
 		clustersByNamespace: map[string][]string{}, formulaCache: new(sync.Map), releases: releasesByCluster(s), relations: new(health.Relations),
 		payloadKinds: lists.Filter(s.Kinds(), func(gk model.GroupKind) bool { return gk.Kind == payloadKind }),
 	}
-	for _, kind := range []model.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
+	for _, kind := range []model.GroupKind{model.MachineDeploymentKind, model.MachineSetKind, model.MachineKind, SecretKind} {
 		l.childrenByPool[kind] = groupByPool(s.List(kind, ""))
 	}
 
-	indexByOwner(l.machineSetsByOwner, s.List(MachineSetKind, ""), "MachineDeployment")
-	indexByOwner(l.machinesByOwner, s.List(machineKind, ""), "MachineSet")
+	indexByOwner(l.machineSetsByOwner, s.List(model.MachineSetKind, ""), "MachineDeployment")
+	indexByOwner(l.machinesByOwner, s.List(model.MachineKind, ""), "MachineSet")
 	for _, hc := range s.List(HostedClusterKind, "") {
 		ns := ControlPlaneNamespace(hc.Namespace, hc.Name)
 		l.clustersByNamespace[ns] = append(l.clustersByNamespace[ns], hc.Namespace+"/"+hc.Name)
@@ -125,7 +125,7 @@ func (l *linker) linkNamespace(p *Pool) {
 		o, ok := l.snapshot.Get(kind, p.ControlPlaneNamespace, p.Name)
 		return ok && mayBelongTo(o, p)
 	}
-	hasWorkload := inNamespace(MachineDeploymentKind) || inNamespace(MachineSetKind)
+	hasWorkload := inNamespace(model.MachineDeploymentKind) || inNamespace(model.MachineSetKind)
 	if found := l.childNamespaces(p); len(found) == 1 && !hasWorkload {
 		p.ControlPlaneNamespace = found[0]
 	}
@@ -144,7 +144,7 @@ func (l *linker) linkNamespace(p *Pool) {
 }
 
 func (l *linker) childNamespaces(p *Pool) []string {
-	children := slices.Concat(l.childrenByPool[MachineDeploymentKind][p.ID()], l.childrenByPool[MachineSetKind][p.ID()])
+	children := slices.Concat(l.childrenByPool[model.MachineDeploymentKind][p.ID()], l.childrenByPool[model.MachineSetKind][p.ID()])
 	return lists.SortedUnique(lists.Map(children, func(o *model.Object) string { return o.Namespace }))
 }
 

@@ -38,12 +38,8 @@ func (m *Machine) hasInstance() bool {
 }
 
 func ownerName(o *model.Object, kind string) (name string, ok bool) {
-	for _, ref := range o.Get("metadata", "ownerReferences").Items() {
-		if ref.Find("kind").Text() == kind {
-			return ref.Find("name").Text(), true
-		}
-	}
-	return "", false
+	owner := o.Get("metadata", "ownerReferences").ItemWith("kind", kind)
+	return owner.Find("name").Text(), owner.Present()
 }
 
 // Startup is how long a machine may take to become a node before it counts as blocking the rollout. It

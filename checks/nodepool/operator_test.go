@@ -409,7 +409,7 @@ func checkSnapshot(t *testing.T, seed uint64, o *operator, compare Comparison) S
 	t.Helper()
 	now := o.clock
 	all := Parameters{Now: now, Generation: o.generation, Assume: o.assumptions()}
-	full := explained(t, snapshot(t, o.dump(nil), MachineDeploymentKind, SecretKind), all)
+	full := explained(t, snapshot(t, o.dump(nil), model.MachineDeploymentKind, SecretKind), all)
 	truth := Decide(o.world())
 	require.Equal(t, truth.State, full.State, "seed %d", seed)
 	require.Equal(t, truth.Effective, full.EffectiveHash, "seed %d", seed)
@@ -430,7 +430,7 @@ func checkSnapshot(t *testing.T, seed uint64, o *operator, compare Comparison) S
 		}
 		var complete []model.GroupKind
 		if !hide["workload"] {
-			complete = append(complete, MachineDeploymentKind)
+			complete = append(complete, model.MachineDeploymentKind)
 		}
 		if !hide["secrets"] && !hide["some secrets"] {
 			complete = append(complete, SecretKind)

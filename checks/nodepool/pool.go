@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Pool is a NodePool with the objects that belong to it and, after Explain, the conclusions about it.
@@ -115,12 +116,7 @@ func (p *Pool) Secret(role SecretRole, hash string) (*Secret, bool) {
 
 // SecretNamed finds a secret of the pool.
 func (p *Pool) SecretNamed(name string) (*Secret, bool) {
-	for _, s := range p.Secrets {
-		if s.Name == name {
-			return s, true
-		}
-	}
-	return nil, false
+	return lists.Find(p.Secrets, func(s *Secret) bool { return s.Name == name })
 }
 
 // Deleting reports whether the pool or its HostedCluster is being deleted.
@@ -163,9 +159,9 @@ func (p *Pool) WorkloadName() string { return p.workloadKind().Kind + "/" + p.Na
 
 func (p *Pool) workloadKind() model.GroupKind {
 	if p.UpgradeType == "InPlace" {
-		return MachineSetKind
+		return model.MachineSetKind
 	}
-	return MachineDeploymentKind
+	return model.MachineDeploymentKind
 }
 
 // IsDeletingOrUnsupported reports whether the pool has no rollout state.

@@ -40,7 +40,7 @@ type secretUse struct {
 // referrerNeeds reports whether an object that references a payload needs the Secret with the given
 // role. A Machine needs the token only until it has joined, and an empty MachineSet needs neither.
 func (sp secretPredictor) referrerNeeds(referrer *model.Object, role SecretRole) bool {
-	if referrer.GroupKind() == machineKind {
+	if referrer.GroupKind() == model.MachineKind {
 		return role == UserDataSecret || newMachine(referrer).Node == ""
 	}
 	return newWorkload(referrer, sp.pool.Object).hasReplicas()

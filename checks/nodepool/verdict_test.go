@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // secretUsers reference the payloads m (a Machine that has joined), j (one that is joining), s (a
@@ -98,7 +100,7 @@ func TestFate(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			p := &Pool{Name: "p", Platform: tt.platform, Params: Parameters{Now: now}, ControlPlaneNamespace: "cp"}
 			p.Has = Completeness{Secrets: !tt.partial, Machines: !tt.lacksMachines, Revisions: !tt.lacksMachineSets}
-			p.Object = manifestSnapshot(t, restingPool).List(NodePoolKind, "")[0]
+			p.Object = manifestSnapshot(t, restingPool).List(model.NodePoolKind, "")[0]
 			p.Snapshot = manifestSnapshot(t, secretUsers)
 			s := secretRef{name: SecretName(tt.role, "p", tt.hash), role: tt.role, hash: tt.hash}
 			if !tt.absent {

@@ -32,14 +32,7 @@ const (
 	Newer = "newer"
 )
 
-var (
-	deploymentKind         = model.GroupKind{Group: "apps", Kind: "Deployment"}
-	clusterctlProviderKind = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
-	crdKind                = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
-)
-
 const (
-	providerLabel = wellknown.ClusterAPIGroup + "/provider"
 	// v1beta2Label is on the CRDs of releases that serve v1beta2.
 	v1beta2Label = wellknown.ClusterAPIGroup + "/v1beta2"
 )
@@ -47,15 +40,15 @@ const (
 // Managers returns the default Deployment of the controller for each kind of pool.
 func Managers() map[model.GroupKind]model.Reference {
 	return map[model.GroupKind]model.Reference{
-		KubeadmPlaneKind:      {GroupKind: deploymentKind, Namespace: "capi-kubeadm-control-plane-system", Name: "capi-kubeadm-control-plane-controller-manager"},
-		MachineDeploymentKind: {GroupKind: deploymentKind, Namespace: "capi-system", Name: "capi-controller-manager"},
+		model.KubeadmControlPlaneKind: {GroupKind: model.DeploymentKind, Namespace: "capi-kubeadm-control-plane-system", Name: "capi-kubeadm-control-plane-controller-manager"},
+		model.MachineDeploymentKind:   {GroupKind: model.DeploymentKind, Namespace: "capi-system", Name: "capi-controller-manager"},
 	}
 }
 
 // providers has the provider label and the CRD of the same controllers.
 var providers = map[model.GroupKind]struct{ label, crd string }{
-	KubeadmPlaneKind:      {"control-plane-kubeadm", "kubeadmcontrolplanes." + wellknown.ControlPlaneGroup},
-	MachineDeploymentKind: {"cluster-api", "machinedeployments." + wellknown.ClusterAPIGroup},
+	model.KubeadmControlPlaneKind: {"control-plane-kubeadm", "kubeadmcontrolplanes." + wellknown.ControlPlaneGroup},
+	model.MachineDeploymentKind:   {"cluster-api", "machinedeployments." + wellknown.ClusterAPIGroup},
 }
 
 // detectControllers returns the release of the controller for a kind of pool, or nil if the input does
@@ -70,8 +63,8 @@ func (index *indexedInput) detectControllers(gk model.GroupKind) *Controllers {
 		return controllersOfRelease(index.Controllers, "as given")
 	}
 
-	for _, o := range index.List(deploymentKind, "") {
-		if label, _ := o.Label(providerLabel); label != provider.label && o.Reference() != Managers()[gk] {
+	for _, o := range index.List(model.DeploymentKind, "") {
+		if label, _ := o.Label(wellknown.ProviderLabel); label != provider.label && o.Reference() != Managers()[gk] {
 			continue
 		}
 		if c := controllersOfRelease(managerRelease(o), "Deployment "+o.Namespace+"/"+o.Name); c != nil {
@@ -79,13 +72,13 @@ func (index *indexedInput) detectControllers(gk model.GroupKind) *Controllers {
 		}
 	}
 
-	for _, o := range index.List(clusterctlProviderKind, "") {
+	for _, o := range index.List(model.ClusterctlProviderKind, "") {
 		if c := controllersOfRelease(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == provider.label {
 			return c
 		}
 	}
 
-	crd, ok := index.Get(crdKind, "", provider.crd)
+	crd, ok := index.Get(model.CRDKind, "", provider.crd)
 	if !ok {
 		return nil
 	}
@@ -135,7 +128,7 @@ func (c *Controllers) hasAge(age string) bool { return c != nil && c.Age == age 
 // on a Machine that the running controllers call up to date.
 func (p *Pool) predictControllerUpgrade() {
 	c := p.Controllers
-	isKubeadm := p.Object.GroupKind() == KubeadmPlaneKind
+	isKubeadm := p.Object.GroupKind() == model.KubeadmControlPlaneKind
 	if c == nil {
 		return
 	}

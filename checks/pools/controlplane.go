@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"fmt"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -47,9 +50,9 @@ func (p *Pool) compareControlPlane() {
 
 // whyControlPlaneMachinesAreMissing returns "" if the input appears to have all Machines.
 func (p *Pool) whyControlPlaneMachinesAreMissing() string {
-	reported := valueOrZero(statusCounter(p.Object, "replicas"))
+	reported := ptr.Deref(statusCounter(p.Object, "replicas"), 0)
 	switch {
-	case p.inputHasAll(machineKind):
+	case p.inputHasAll(model.MachineKind):
 		return ""
 	case len(p.machines) == 0:
 		return "the input has no Machines of this control plane, so they cannot be compared with its spec"

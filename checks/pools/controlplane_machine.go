@@ -78,7 +78,7 @@ func differenceFromCondition(upToDate conditions.Condition) []engine.Difference 
 }
 
 func (p *Pool) differencesFromControlPlane(machine *model.Object) ([]engine.Difference, relatedObjects) {
-	if p.Object.GroupKind() == KubeadmPlaneKind {
+	if p.Object.GroupKind() == model.KubeadmControlPlaneKind {
 		return p.compareKubeadmMachine(machine)
 	}
 	return p.compareNonKubeadmMachine(machine)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -60,7 +62,7 @@ func (p *Pool) acceptIgnoredConfigDifferences(compared []comparedMachine, counte
 // upToDateInStatus returns status.upToDateReplicas, if the status is about the given number of Machines.
 func (p *Pool) upToDateInStatus(machines int) (int, bool) {
 	n := p.reportedUpToDateCount()
-	if n == nil || *n < 0 || valueOrZero(statusCounter(p.Object, "replicas")) != machines {
+	if n == nil || *n < 0 || ptr.Deref(statusCounter(p.Object, "replicas"), 0) != machines {
 		return 0, false
 	}
 	return *n, true

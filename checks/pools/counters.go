@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
@@ -29,7 +31,7 @@ func statusCounter(o *model.Object, name string) *int {
 	if countsAbsentMachines(o) {
 		n = reportedCounter(o, "replicas") // Every instance counts, as in other pools without Machines.
 	}
-	if n != nil && name == "availableReplicas" && o.GroupKind() == MachinePoolKind {
+	if n != nil && name == "availableReplicas" && o.GroupKind() == model.MachinePoolKind {
 		return new(capAtReadyNodes(o, *n))
 	}
 	return n
@@ -38,7 +40,7 @@ func statusCounter(o *model.Object, name string) *int {
 // countsAbsentMachines reports whether Cluster API takes a MachinePool's counters from Machines that its
 // provider never creates. A working GKE pool has {replicas: 3, availableReplicas: 0, upToDateReplicas: 0}.
 func countsAbsentMachines(o *model.Object) bool {
-	if o.GroupKind() != MachinePoolKind {
+	if o.GroupKind() != model.MachinePoolKind {
 		return false
 	}
 	isZero := func(name string) bool {
@@ -56,7 +58,7 @@ func (p *Pool) reportedUpToDateCount() *int {
 		return upToDate
 	}
 	// For a MachinePool without Machines, the counter is only a copy of spec.replicas.
-	isStaleCopy := *upToDate == valueOrZero(poolspec.SizeOf(p.Object).Replicas.Count()) && *upToDate != valueOrZero(p.desiredSize())
+	isStaleCopy := *upToDate == ptr.Deref(poolspec.SizeOf(p.Object).Replicas.Count(), 0) && *upToDate != ptr.Deref(p.desiredSize(), 0)
 	if isStaleCopy || p.reportsFalseMismatch() {
 		return total
 	}
@@ -125,13 +127,6 @@ func availableCount(owner *model.Object, machines []*model.Object, n int) *int {
 		}
 	}
 	return &count
-}
-
-func valueOrZero(n *int) int {
-	if n == nil {
-		return 0
-	}
-	return *n
 }
 
 // capAtReadyNodes corrects the available replicas of a MachinePool. If its provider creates no Machines,

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -17,7 +19,7 @@ import (
 // compareMachineDeployment counts the outdated machines of a MachineDeployment from its MachineSets,
 // and finds why they are outdated.
 func (p *Pool) compareMachineDeployment() {
-	complete := p.inputHasAll(machineSetKind)
+	complete := p.inputHasAll(model.MachineSetKind)
 	if !complete && len(p.machineSets) == 0 {
 		p.noteMissingMachineSets("the input has no MachineSets of this MachineDeployment, so its machines cannot be compared with its template")
 		return
@@ -39,7 +41,7 @@ func (p *Pool) compareMachineDeployment() {
 		total += p.machineCountOf(set)
 	}
 
-	if reported := valueOrZero(statusCounter(p.Object, "replicas")); !complete && total < reported {
+	if reported := ptr.Deref(statusCounter(p.Object, "replicas"), 0); !complete && total < reported {
 		p.noteMissingMachineSets(fmt.Sprintf("the MachineDeployment reports %d machines, but the MachineSets in the input have %d", reported, total))
 		return
 	}
@@ -55,7 +57,7 @@ func (p *Pool) compareMachineDeployment() {
 
 // machineCountOf is how many machines a MachineSet has. Its counter can lag behind its Machines.
 func (p *Pool) machineCountOf(set *model.Object) int {
-	return max(reportedReplicas(set), len(p.input.children(machineKind, set)))
+	return max(reportedReplicas(set), len(p.input.children(model.MachineKind, set)))
 }
 
 func (p *Pool) noteMissingMachineSets(because string) {
@@ -110,7 +112,7 @@ func comparisonData(o *model.Object) (engine.Object, error) {
 // reportedReplicas returns a MachineSet's status.replicas, or spec.replicas if it is a manifest.
 func reportedReplicas(set *model.Object) int {
 	if n := statusCounter(set, "replicas"); n != nil || !set.Rendered() {
-		return valueOrZero(n)
+		return ptr.Deref(n, 0)
 	}
 	n, _ := poolspec.SizeOf(set).Replicas.Int()
 	return n
@@ -124,7 +126,7 @@ func (p *Pool) countMachines(sets engine.Sets) {
 	availabilityKnown := true
 	for _, set := range p.machineSets {
 		n := p.machineCountOf(set)
-		machines := p.input.children(machineKind, set)
+		machines := p.input.children(model.MachineKind, set)
 		if set.Name == sets.Current {
 			p.markUpToDate(set)
 			upToDate = n - min(n, countWhere(machines, isUpdatingInPlace))
@@ -134,7 +136,7 @@ func (p *Pool) countMachines(sets engine.Sets) {
 		running[set.Get("spec", "template", "spec", "version").Text()] += n
 		ready := availableCount(set, machines, n)
 		availabilityKnown = availabilityKnown && ready != nil
-		available += valueOrZero(ready)
+		available += ptr.Deref(ready, 0)
 	}
 
 	old := p.comparison.totalMachines - upToDate
@@ -180,7 +182,7 @@ func sortHistory(list []Revision) {
 // recordMachineStates records whether the input has all Machines, and how many are deleting or updating
 // in place.
 func (p *Pool) recordMachineStates(total int) {
-	p.comparison.sawAllMachineObjects = p.inputHasAll(machineKind) || len(p.machines) >= total
+	p.comparison.sawAllMachineObjects = p.inputHasAll(model.MachineKind) || len(p.machines) >= total
 	p.comparison.deletingMachines = countWhere(p.machines, isDeleting)
 	p.comparison.updatingInPlace = countWhere(p.machines, isUpdatingInPlace)
 }

@@ -3,6 +3,8 @@ package pools
 import (
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -14,13 +16,10 @@ import (
 // may run six nodes for months while the MachinePool asks for three.
 func (p *Pool) desiredSize() *int {
 	written := poolspec.SizeOf(p.Object).Replicas.Count()
-	if written == nil || p.Object.GroupKind() != MachinePoolKind {
+	if written == nil || p.Object.GroupKind() != model.MachinePoolKind {
 		return written
 	}
-	scaling := poolspec.ScalingOf(p.Object, func(ref model.Reference) *model.Object {
-		o, _ := p.input.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		return o
-	})
+	scaling := poolspec.ScalingOf(p.Object, p.input.Find)
 	actual := statusCounter(p.Object, "replicas")
 	if actual == nil || !p.isInfrastructureProvisioned() {
 		return written
@@ -33,7 +32,7 @@ func (p *Pool) desiredSize() *int {
 		return new(max(*actual, *written))
 	}
 	// An autoscaler does not shrink a pool below its minimum, but need not grow one that began smaller.
-	least := min(*written, valueOrZero(poolspec.Number(scaling.Limits().Min)))
+	least := min(*written, ptr.Deref(poolspec.Number(scaling.Limits().Min), 0))
 	return new(max(*actual, least))
 }
 
@@ -44,8 +43,8 @@ func sizeWithScalewayAutoscaler(infrastructure *model.Object, written, actual in
 	if infrastructure == nil || infrastructure.Kind != "ScalewayManagedMachinePool" || !poolspec.IsTrue(infrastructure.Find("spec", "scaling", "autoscaling")) {
 		return written
 	}
-	least := min(written, valueOrZero(infrastructure.Find("spec", "scaling", "minSize").Count()))
-	most := max(written, valueOrZero(infrastructure.Find("spec", "scaling", "maxSize").Count()))
+	least := min(written, ptr.Deref(infrastructure.Find("spec", "scaling", "minSize").Count(), 0))
+	most := max(written, ptr.Deref(infrastructure.Find("spec", "scaling", "maxSize").Count(), 0))
 	return min(max(actual, least), most)
 }
 

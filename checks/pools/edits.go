@@ -3,7 +3,6 @@ package pools
 import (
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -84,7 +83,7 @@ var nonSecretFields = regexp.MustCompile(`^spec\.(version|replicas|.*Ref\.(name|
 
 func mayShowValue(o *model.Object, path string) bool {
 	switch o.GroupKind() {
-	case MachineDeploymentKind, MachinePoolKind, KubeadmPlaneKind, nodepool.NodePoolKind:
+	case model.MachineDeploymentKind, model.MachinePoolKind, model.KubeadmControlPlaneKind, model.NodePoolKind:
 		return true
 	}
 	return nonSecretFields.MatchString(path)

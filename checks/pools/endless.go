@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -104,7 +106,7 @@ func (p *Pool) replacedAllWithoutProgress() bool {
 	}
 
 	created := countWhere(p.machines, func(m *model.Object) bool { return createdAt(m).After(began) })
-	return created >= max(1, valueOrZero(p.Rollout.Desired))
+	return created >= max(1, ptr.Deref(p.Rollout.Desired, 0))
 }
 
 // rolloutBegan is when the controller first found outdated machines, zero if not recorded.

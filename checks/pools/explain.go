@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
@@ -77,9 +79,9 @@ func (p *Pool) initExplanation() {
 // compareMachines finds the outdated machines, and what their replacement waits for.
 func (p *Pool) compareMachines() {
 	switch {
-	case p.Object.GroupKind() == MachineDeploymentKind:
+	case p.Object.GroupKind() == model.MachineDeploymentKind:
 		p.compareMachineDeployment()
-	case p.Object.GroupKind() == MachinePoolKind:
+	case p.Object.GroupKind() == model.MachinePoolKind:
 		p.compareMachinePool()
 		p.compareScaleSetModel()
 		p.comparison.manualReplacementReason = p.findManualReplacementReason()
@@ -125,7 +127,7 @@ func (p *Pool) lacksCluster() bool {
 		return false
 	}
 	reportsPause := conditions.Of(p.Object).Get("Paused").Type != ""
-	return !reportsPause && !p.inputHasAll(ClusterKind)
+	return !reportsPause && !p.inputHasAll(model.ClusterKind)
 }
 
 func (p *Pool) wantedVersion() string {
@@ -159,4 +161,4 @@ func (p *Pool) findPause() (by objectField, ok bool) {
 	return objectField{}, false
 }
 
-func (p *Pool) outdatedCount() int { return valueOrZero(p.Rollout.Old) }
+func (p *Pool) outdatedCount() int { return ptr.Deref(p.Rollout.Old, 0) }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -57,7 +59,7 @@ func (p *Pool) healthInput() health.Input {
 	}
 
 	for _, set := range p.machineSets {
-		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.input.children(machineKind, set), Counted: reportedReplicas(set)})
+		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.input.children(model.MachineKind, set), Counted: reportedReplicas(set)})
 	}
 
 	if p.upgradeIsOnlyInTopology() {
@@ -98,7 +100,7 @@ func (p *Pool) guessUpToDateByVersion() {
 	outdated := p.outdatedKubelets(lists.Map(p.machines, runningVersionOf))
 	for _, m := range p.machines {
 		specVersion := m.Find("spec", "version").Text()
-		hasOtherSpec := p.Object.GroupKind() != MachinePoolKind && !sameCoreVersion(cmp.Or(specVersion, runningVersionOf(m)), p.wantedVersion())
+		hasOtherSpec := p.Object.GroupKind() != model.MachinePoolKind && !sameCoreVersion(cmp.Or(specVersion, runningVersionOf(m)), p.wantedVersion())
 		if !hasOtherSpec && !slices.Contains(outdated, runningVersionOf(m)) {
 			p.markUpToDate(m)
 		}
@@ -107,9 +109,9 @@ func (p *Pool) guessUpToDateByVersion() {
 
 func (p *Pool) machineManager() health.Manager {
 	switch {
-	case p.Object.GroupKind() == MachinePoolKind:
+	case p.Object.GroupKind() == model.MachinePoolKind:
 		return health.Provider
-	case p.Object.GroupKind() == MachineDeploymentKind:
+	case p.Object.GroupKind() == model.MachineDeploymentKind:
 		return health.MachineSets
 	case p.isManagedControlPlane():
 		return health.NoMachines
@@ -119,7 +121,7 @@ func (p *Pool) machineManager() health.Manager {
 
 func (p *Pool) pendingWork() health.Work {
 	c := p.machineCounts()
-	desired := valueOrZero(c.Desired)
+	desired := ptr.Deref(c.Desired, 0)
 	wrongSize := c.Total != nil && *c.Total != desired
 	tooFewAvailable := c.Available != nil && *c.Available < desired
 	switch {

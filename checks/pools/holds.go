@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -91,7 +93,7 @@ func (p *Pool) isReplacingOrScaling() bool {
 
 	// A managed control plane reports a version instead of machines.
 	totalIsKnown := p.comparison.countedAllOutdated && !p.comparison.isOfManagedControlPlane()
-	return totalIsKnown && p.comparison.totalMachines < valueOrZero(p.Rollout.Desired)
+	return totalIsKnown && p.comparison.totalMachines < ptr.Deref(p.Rollout.Desired, 0)
 }
 
 // holdFor describes one of the reasons in WaitingFor. All but ForDeletion delay an upgrade that the

@@ -27,13 +27,13 @@ type childrenKey struct{ childKind, namespace, ownerKind, ownerName string }
 
 func indexInput(in Input) *indexedInput {
 	index := &indexedInput{Input: in, childrenByOwner: map[childrenKey][]*model.Object{}, clusters: model.FindClusters(in.Snapshot), deploymentsByCluster: map[model.Reference][]*model.Object{}}
-	for _, gk := range []model.GroupKind{machineSetKind, machineKind} {
+	for _, gk := range []model.GroupKind{model.MachineSetKind, model.MachineKind} {
 		for _, o := range in.List(gk, "") {
 			kind, name := ownerOf(o)
-			if deployment, ok := o.Label(wellknown.MachineDeploymentNameLabel); ok && kind == machineSetKind.Kind {
+			if deployment, ok := o.Label(wellknown.MachineDeploymentNameLabel); ok && kind == model.MachineSetKind.Kind {
 				// A Machine shows its blocker even when its MachineSet is not in the input.
-				if _, found := in.Get(machineSetKind, o.Namespace, name); !found {
-					kind = MachineDeploymentKind.Kind
+				if _, found := in.Get(model.MachineSetKind, o.Namespace, name); !found {
+					kind = model.MachineDeploymentKind.Kind
 					name = deployment
 				}
 			}
@@ -43,8 +43,8 @@ func indexInput(in Input) *indexedInput {
 		}
 	}
 
-	for _, o := range in.List(MachineDeploymentKind, "") {
-		key := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: index.clusters.Of(o)}
+	for _, o := range in.List(model.MachineDeploymentKind, "") {
+		key := model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: index.clusters.Of(o)}
 		index.deploymentsByCluster[key] = append(index.deploymentsByCluster[key], o)
 	}
 	return index
@@ -55,7 +55,7 @@ var ownerLabels = []struct{ label, kind string }{
 	{wellknown.MachineSetNameLabel, "MachineSet"},
 	{wellknown.MachineDeploymentNameLabel, "MachineDeployment"},
 	{wellknown.MachinePoolNameLabel, "MachinePool"},
-	{"cluster.x-k8s.io/control-plane-name", KubeadmPlaneKind.Kind},
+	{"cluster.x-k8s.io/control-plane-name", model.KubeadmControlPlaneKind.Kind},
 }
 
 func ownerOf(o *model.Object) (kind, name string) {
@@ -94,12 +94,12 @@ func (index *indexedInput) newPool(o *model.Object) *Pool {
 	p.Name = o.Name
 	p.Context = o.Origin.Context
 	p.Cluster = index.clusters.Of(o)
-	p.Entry, _ = o.Label(entryLabels[o.GroupKind()]) // its name in the Cluster's topology
-	p.cluster, _ = index.Get(ClusterKind, o.Namespace, p.Cluster)
-	p.machineSets = index.children(machineSetKind, o)
-	p.machines = index.children(machineKind, o)
+	p.Entry, _ = o.Label(p.workerList().NameLabel) // its name in the Cluster's topology
+	p.cluster, _ = index.Get(model.ClusterKind, o.Namespace, p.Cluster)
+	p.machineSets = index.children(model.MachineSetKind, o)
+	p.machines = index.children(model.MachineKind, o)
 	for _, set := range p.machineSets {
-		p.machines = append(p.machines, index.children(machineKind, set)...)
+		p.machines = append(p.machines, index.children(model.MachineKind, set)...)
 	}
 	return p
 }

@@ -3,6 +3,8 @@ package pools
 import (
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -61,7 +63,7 @@ func (p *Pool) availableWithoutNodes() *int {
 	if !p.servesWithoutNodes() {
 		return nil
 	}
-	notInInput := max(0, valueOrZero(statusCounter(p.Object, "replicas"))-len(p.machines))
+	notInInput := max(0, ptr.Deref(statusCounter(p.Object, "replicas"), 0)-len(p.machines))
 	return new(notInInput + countWhere(p.machines, func(m *model.Object) bool {
 		return kubelet.LacksOnlyNode(m) || conditions.Of(m).Get("Available", "NodeHealthy").True()
 	}))

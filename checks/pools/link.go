@@ -56,10 +56,10 @@ type Input struct {
 func Find(in Input) []*Pool {
 	index := indexInput(in)
 	// MachineDeployments of NodePools are skipped, unless the NodePools could not be read.
-	nodePoolsUnreadable := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == nodepool.NodePoolKind })
+	nodePoolsUnreadable := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == model.NodePoolKind })
 	var out []*Pool
 	for _, gk := range in.Kinds() {
-		isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
+		isWorker := gk == model.MachineDeploymentKind || gk == model.MachinePoolKind
 		if !isWorker && !index.isControlPlaneKind(gk) {
 			continue
 		}

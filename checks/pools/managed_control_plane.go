@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // isManagedControlPlane reports whether a control plane runs without Machines: in a cloud service, or as pods.
 func (p *Pool) isManagedControlPlane() bool {
-	if len(p.machines) > 0 || p.Object.GroupKind() == KubeadmPlaneKind {
+	if len(p.machines) > 0 || p.Object.GroupKind() == model.KubeadmControlPlaneKind {
 		return false
 	}
 	kind := p.providerInfo()

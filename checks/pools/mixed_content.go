@@ -31,7 +31,7 @@ var mixedContent = model.Rule[*Pool]{Meta: model.Meta{
 				continue // the spec was never edited, or the time of the edit is unknown
 			}
 
-			machines := p.input.children(machineKind, set)
+			machines := p.input.children(model.MachineKind, set)
 			before := countWhere(machines, func(m *model.Object) bool { return createdAt(m).Before(parseTime(lastEdit.At)) })
 			if after := len(machines) - before; before > 0 && after > 0 {
 				f := p.newFinding(objectField{template, template.Get("spec")}, fmt.Sprintf(

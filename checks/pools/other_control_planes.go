@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -60,7 +62,7 @@ func (p *Pool) reportedUpToDate(m *model.Object) bool {
 	if c := Current(m); c.Type != "" {
 		return isStatusCurrent(p.Object) && c.True()
 	}
-	return isStatusCurrent(p.Object) && valueOrZero(p.reportedUpToDateCount()) == len(p.machines)
+	return isStatusCurrent(p.Object) && ptr.Deref(p.reportedUpToDateCount(), 0) == len(p.machines)
 }
 
 // providerInfo returns this tool's rules for the control plane's kind: which edits replace its

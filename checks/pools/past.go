@@ -41,7 +41,7 @@ type Event struct {
 func (p *Pool) Past() Past {
 	var out Past
 	switch {
-	case p.Object.GroupKind() == MachineDeploymentKind:
+	case p.Object.GroupKind() == model.MachineDeploymentKind:
 		out = PastOf(p.Object, p.machineSets, p.machines)
 	case len(p.machines) == 0:
 		return unknownPast("the pool's rollouts, because the input has no Machines")
@@ -65,7 +65,7 @@ func (p *Pool) Past() Past {
 
 // isCurrentRollout reports whether a rollout created the machines that the pool's spec requests now.
 func (p *Pool) isCurrentRollout(e Event) bool {
-	if p.Object.GroupKind() == MachineDeploymentKind {
+	if p.Object.GroupKind() == model.MachineDeploymentKind {
 		return p.comparison.rolloutStarted
 	}
 	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.comparison.upToDate[m] && e.Object == m.Kind+"/"+m.Name })

@@ -10,7 +10,7 @@ import (
 func (p *Pool) Machines() (names []string, all bool) {
 	names = lists.Map(p.machines, func(m *model.Object) string { return m.Name })
 	allSeen := p.comparison.sawAllMachineObjects && len(p.machines) >= p.comparison.totalMachines
-	return names, p.inputHasAll(machineKind) || allSeen
+	return names, p.inputHasAll(model.MachineKind) || allSeen
 }
 
 // Origins returns further objects that are worth reading to explain the pool: those from which its
@@ -22,7 +22,7 @@ func (p *Pool) Origins() []model.Reference {
 			out = append(out, model.Reference{GroupKind: gk, Namespace: p.Namespace, Name: name})
 		}
 	}
-	if p.Object.GroupKind() == MachinePoolKind {
+	if p.Object.GroupKind() == model.MachinePoolKind {
 		add(p.infrastructureRef(), p.infrastructureRef().Get("name").Text())
 	}
 	if p.isControlPlane() || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {

@@ -70,7 +70,7 @@ func (p *Pool) hasOldModel(m *model.Object) bool {
 // infrastructurePool is the provider's object behind a MachinePool, nil for other pools
 // and when the input lacks it.
 func (p *Pool) infrastructurePool() *model.Object {
-	if p.Object.GroupKind() != MachinePoolKind {
+	if p.Object.GroupKind() != model.MachinePoolKind {
 		return nil
 	}
 	return p.resolveRef(p.infrastructureRef())

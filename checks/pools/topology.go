@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // findPendingTopologyUpgrade returns an upgrade that the Cluster's topology requests, and that the topology
@@ -36,12 +37,12 @@ func (p *Pool) findPendingTopologyUpgrade() *Cause {
 
 // versionPin returns the pool's own version in the Cluster's topology.
 func (p *Pool) versionPin() model.Value {
-	return p.pinOf(p.topologyEntry(p.topologyListField(), p.Entry))
+	return p.pinOf(p.topologyEntry(p.workerList().Field, p.Entry))
 }
 
 // isUnpinnedWorker reports whether a MachineDeployment of the pool's Cluster has no version of its own in the topology.
 func (p *Pool) isUnpinnedWorker(md *model.Object) bool {
-	name, _ := md.Label(entryLabels[MachineDeploymentKind])
+	name, _ := md.Label(wellknown.TopologyDeploymentNameLabel)
 	return !p.pinOf(p.topologyEntry("machineDeployments", name)).Exists()
 }
 
@@ -79,27 +80,19 @@ func (p *Pool) inTopology() bool {
 
 func withVPrefix(text string) string { return "v" + strings.TrimPrefix(text, "v") }
 
-// topologyListField returns the list in spec.topology.workers that has the pool, or "" for a control
-// plane.
-func (p *Pool) topologyListField() string {
-	switch p.Object.GroupKind() {
-	case MachineDeploymentKind:
-		return "machineDeployments"
-	case MachinePoolKind:
-		return "machinePools"
-	}
-	return ""
+// workerList returns the list in spec.topology.workers that has the pool. It is zero for a control plane.
+func (p *Pool) workerList() model.WorkerList {
+	list, _ := lists.Find(model.WorkerLists, func(list model.WorkerList) bool { return list.Kind == p.Object.GroupKind() })
+	return list
 }
 
-func (p *Pool) isControlPlane() bool { return p.topologyListField() == "" }
+func (p *Pool) isControlPlane() bool { return p.workerList().Field == "" }
 
 func (p *Pool) topologyEntry(listField, name string) model.Value {
-	for _, e := range p.cluster.Get("spec", "topology", "workers", listField).Items() {
-		if name != "" && e.Get("name").Text() == name {
-			return e
-		}
+	if name == "" {
+		return model.Value{}
 	}
-	return model.Value{}
+	return p.cluster.Get("spec", "topology", "workers", listField).ItemWith("name", name)
 }
 
 func (p *Pool) controlPlane() *model.Object {
@@ -108,5 +101,5 @@ func (p *Pool) controlPlane() *model.Object {
 
 // workers are the MachineDeployments of the Cluster.
 func (p *Pool) workers() []*model.Object {
-	return p.input.deploymentsByCluster[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
+	return p.input.deploymentsByCluster[model.Reference{GroupKind: model.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
 }

@@ -10,7 +10,7 @@ import (
 // upToDateByMachine says of each Machine whether it has the pool's spec. It leaves out those of which that is
 // unknown.
 func (p *Pool) upToDateByMachine() map[*model.Object]bool {
-	if p.Object.GroupKind() == MachinePoolKind {
+	if p.Object.GroupKind() == model.MachinePoolKind {
 		return p.upToDateByInstance()
 	}
 

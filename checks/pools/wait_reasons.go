@@ -59,7 +59,7 @@ func (p *Pool) conditionWaitReasons() []string {
 // annotationWaitReasons returns ForHold if this or an earlier entry of the topology has the hold
 // annotation, and ForDefer if this entry has the defer annotation.
 func (p *Pool) annotationWaitReasons() []string {
-	entries := p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items()
+	entries := p.cluster.Get("spec", "topology", "workers", p.workerList().Field).Items()
 	own := slices.IndexFunc(entries, func(e model.Value) bool { return e.Get("name").Text() == p.Entry })
 	if own < 0 {
 		return nil
@@ -117,7 +117,7 @@ func (p *Pool) workersLagControlPlane() bool {
 // Cluster API counts MachinePools separately, by the versions of their Nodes, so only the Cluster's
 // condition shows that one of those waits.
 func (p *Pool) atUpgradeConcurrencyLimit() bool {
-	if p.Object.GroupKind() != MachineDeploymentKind {
+	if p.Object.GroupKind() != model.MachineDeploymentKind {
 		return false
 	}
 
@@ -136,7 +136,7 @@ func (p *Pool) otherUpgradingWorkers() []*model.Object {
 // isUpgrading reports whether a MachineDeployment has machines of another version than its spec.
 func (index *indexedInput) isUpgrading(md *model.Object) bool {
 	wanted := md.Get("spec", "template", "spec", "version").Text()
-	return slices.ContainsFunc(index.children(machineSetKind, md), func(set *model.Object) bool {
+	return slices.ContainsFunc(index.children(model.MachineSetKind, md), func(set *model.Object) bool {
 		return reportedReplicas(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
 	})
 }

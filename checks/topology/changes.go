@@ -61,7 +61,7 @@ func baseCluster(in Input, o *model.Object) *model.Object {
 // classOnlyChanges covers a user who applies a ClusterClass without the Clusters that use it. The class
 // may no longer list their version, so each such Cluster gets a Change from itself to itself.
 func (builder *changeBuilder) classOnlyChanges() []*Change {
-	if builder.Base == nil || len(builder.New.List(classKind, "")) == 0 {
+	if builder.Base == nil || len(builder.New.List(model.ClusterClassKind, "")) == 0 {
 		return nil
 	}
 	var out []*Change

@@ -4,7 +4,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // isClassMissing reports whether the class certainly does not exist.
 func (c *Change) isClassMissing() bool {
-	return c.class == nil && c.inventory.base != nil && c.inventory.base.Complete(classKind, c.New.class.namespace)
+	return c.class == nil && c.inventory.base != nil && c.inventory.base.Complete(model.ClusterClassKind, c.New.class.namespace)
 }
 
 var classMissing = Rule{Meta: model.Meta{

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -64,9 +65,7 @@ func readClass(o *model.Object, topology model.Value) className {
 		n.field = topology.Get("class")
 	}
 	n.name = n.field.Text()
-	if n.namespace == "" {
-		n.namespace = o.Namespace
-	}
+	n.namespace = cmp.Or(n.namespace, o.Namespace)
 	return n
 }
 

@@ -14,12 +14,12 @@ import (
 func TestRefusedListsAreNamed(t *testing.T) {
 	b := model.NewBuilder()
 	for _, o := range snapshot(t, "", scene{without: []string{"machines"}}.documents(plain("v1.31.4"))...).All() {
-		if o.GroupKind() != machineKind {
+		if o.GroupKind() != model.MachineKind {
 			b.Add(o)
 		}
 	}
-	b.Problem(model.Problem{Kind: machineKind, Message: "machines: forbidden"})
-	b.Problem(model.Problem{Kind: crdKind, Message: "customresourcedefinitions: forbidden"})
+	b.Problem(model.Problem{Kind: model.MachineKind, Message: "machines: forbidden"})
+	b.Problem(model.Problem{Kind: model.CRDKind, Message: "customresourcedefinitions: forbidden"})
 	changes := Changes(Input{Settings: gateOn(), New: snapshot(t, "new.yaml", plain("v1.32.1").manifest()), Base: b.Snapshot(), Live: true})
 	require.Len(t, changes, 1)
 	got := NewEvaluator().Evaluate(changes[0])

@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
@@ -55,8 +57,5 @@ func resultWithRoomFor(outcomes []Outcome) model.Result {
 
 // Judged returns the change that is evaluated for c: its representative, or c itself.
 func (c *Change) Judged() *Change {
-	if c.representative != nil {
-		return c.representative
-	}
-	return c
+	return cmp.Or(c.representative, c)
 }

@@ -55,18 +55,13 @@ func newInventory(base *model.Snapshot, live bool, release install.Release) *inv
 		if !isControlPlaneKind(gk) {
 			continue
 		}
-		for _, o := range inv.listUnambiguous(gk) {
+		for _, o := range inv.base.ListUnambiguous(gk) {
 			if key := clusterKeyOf(o); inv.controlPlanes[key] == nil {
 				inv.controlPlanes[key] = o
 			}
 		}
 	}
 	return inv
-}
-
-// listUnambiguous lists the objects of a kind that have no duplicate YAML keys.
-func (inv *inventory) listUnambiguous(gk model.GroupKind) []*model.Object {
-	return slices.DeleteFunc(slices.Clone(inv.base.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
 func clusterKeyOf(o *model.Object) clusterKey {
@@ -77,11 +72,8 @@ func clusterKeyOf(o *model.Object) clusterKey {
 // addWorkers finds the object of each entry in spec.topology.workers by its labels, as Cluster API's webhook
 // for Clusters does. If an entry has several, the one with the lowest version counts.
 func (inv *inventory) addWorkers(kind plan.Lane) {
-	label := wellknown.TopologyDeploymentNameLabel
-	if kind == MachinePool {
-		label = wellknown.TopologyPoolNameLabel
-	}
-	for _, o := range inv.listUnambiguous(workerGroupKinds[kind]) {
+	label := model.WorkerListOf(workerGroupKinds[kind].Kind).NameLabel
+	for _, o := range inv.base.ListUnambiguous(workerGroupKinds[kind]) {
 		owner := clusterKeyOf(o)
 		inv.hasKind[clusterAndKind{owner, workerGroupKinds[kind]}] = true
 		name, namesEntry := o.Label(label)
@@ -104,9 +96,9 @@ func (inv *inventory) addWorkers(kind plan.Lane) {
 }
 
 func (inv *inventory) addMachines(release install.Release) {
-	for _, o := range inv.listUnambiguous(machineKind) {
+	for _, o := range inv.base.ListUnambiguous(model.MachineKind) {
 		owner := clusterKeyOf(o)
-		inv.hasKind[clusterAndKind{owner, machineKind}] = true
+		inv.hasKind[clusterAndKind{owner, model.MachineKind}] = true
 		name, ok := o.Label(wellknown.TopologyDeploymentNameLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {
 			w.machines = append(w.machines, o)
@@ -156,7 +148,7 @@ func (inv *inventory) knowsMoreThanManifest(cluster *model.Object) bool {
 func (inv *inventory) hasRelatedObjects(o *model.Object) bool {
 	key := clusterKey{o.Namespace, o.Name}
 	hasObjects := func(gk model.GroupKind) bool { return inv.hasKind[clusterAndKind{key, gk}] }
-	machineKinds := []model.GroupKind{workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool], machineKind}
+	machineKinds := []model.GroupKind{workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool], model.MachineKind}
 	return inv.controlPlanes[key] != nil || o.Get("spec", "controlPlaneRef").Exists() || slices.ContainsFunc(machineKinds, hasObjects)
 }
 

@@ -9,13 +9,8 @@ import (
 
 // The kinds that a Change is built from. Control planes can have any kind, and are found by reference.
 var (
-	classKind     = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
-	machineKind   = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
 	nodeKind      = model.GroupKind{Kind: "Node"}
-	crdKind       = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 	extensionKind = model.GroupKind{Group: wellknown.RuntimeGroup, Kind: "ExtensionConfig"}
-
-	clusterctlProviderKind = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
 )
 
 // Annotations. Source: webhooks of Cluster API.
@@ -36,7 +31,7 @@ const (
 // it accepts kinds named like one, the control plane groups, and infrastructure clusters.
 func Needs(gk model.GroupKind) bool {
 	switch gk {
-	case model.ClusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool]:
+	case model.ClusterKind, model.ClusterClassKind, model.MachineKind, nodeKind, model.CRDKind, extensionKind, model.ClusterctlProviderKind, workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool]:
 		return true
 	}
 	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")

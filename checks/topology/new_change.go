@@ -76,7 +76,7 @@ func (c *Change) findRelatedObjects(builder *changeBuilder) {
 		if s == nil {
 			continue
 		}
-		if crd, ok := s.Get(crdKind, "", wellknown.ClusterCRD); ok {
+		if crd, ok := s.Get(model.CRDKind, "", wellknown.ClusterCRD); ok {
 			c.crd = crd
 		}
 		c.hasInPlaceUpdater = c.hasInPlaceUpdater || updatesInPlace(s)
@@ -88,7 +88,7 @@ func (builder *changeBuilder) findClass(s *model.Snapshot, name className) *Clas
 	if s == nil {
 		return nil
 	}
-	o, ok := s.Get(classKind, name.namespace, name.name)
+	o, ok := s.Get(model.ClusterClassKind, name.namespace, name.name)
 	if !ok || len(o.Duplicates) > 0 {
 		return nil
 	}

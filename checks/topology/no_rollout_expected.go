@@ -3,6 +3,7 @@ package topology
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var noRolloutExpected = Rule{Meta: model.Meta{
@@ -34,17 +35,9 @@ var noRolloutExpected = Rule{Meta: model.Meta{
 
 // otherEdits lists the fields of the entry, except its pin, that differ.
 func (p *Pool) otherEdits() []string {
-	var out []string
-	seen := map[string]bool{"version": true}
-	for _, side := range []*Entry{p.New, p.Old} {
-		for key := range side.Fields() {
-			if !seen[key] && !sameValue(p.New.Get(key), p.Old.Get(key)) {
-				out = append(out, key)
-			}
-			seen[key] = true
-		}
-	}
-	return out
+	return lists.Filter(model.Keys(p.New.Value, p.Old.Value), func(key string) bool {
+		return key != "version" && !sameValue(p.New.Get(key), p.Old.Get(key))
+	})
 }
 
 // noRolloutID is reported only if nothing is refused; see dropSuperseded.

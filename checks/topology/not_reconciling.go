@@ -26,7 +26,7 @@ var notReconciling = Rule{Meta: model.Meta{
 		return
 	}
 	f := c.newFinding(c.New.topology, "Cluster API is failing to reconcile the Cluster's topology, so this change would not take effect until the following error is fixed: %s", excerpt(mask.Message(failed.Get("message").Text())))
-	f.Related = []model.Related{{Position: c.Old.At(failed), Message: "the condition " + topologyReconciled}}
+	f.Related = []model.Related{{Position: c.Old.At(failed), Message: "the condition " + conditions.TopologyReconciled}}
 	out.Report(withAdvice(f, "first fix the error that the Cluster's condition TopologyReconciled reports, unless this change is the fix"))
 }}
 
@@ -38,13 +38,11 @@ const exampleFailingStatus = `status:
     message: "error computing the desired state of the Cluster topology: failed to apply patches"
 `
 
-const topologyReconciled = conditions.TopologyReconciled
-
 // topologyConditions returns TopologyReconciled from status and from status.v1beta2. Either may be zero.
 func (c *Cluster) topologyConditions() []conditions.Condition {
 	return []conditions.Condition{
-		conditions.Read(c.Get("status", "conditions")).Get(topologyReconciled),
-		conditions.Read(c.Get("status", "v1beta2", "conditions")).Get(topologyReconciled),
+		conditions.Read(c.Get("status", "conditions")).Get(conditions.TopologyReconciled),
+		conditions.Read(c.Get("status", "v1beta2", "conditions")).Get(conditions.TopologyReconciled),
 	}
 }
 

@@ -51,11 +51,11 @@ func noteConcernsKind(id string, gk model.GroupKind) bool {
 	case workerVersionsNoteID:
 		return worker
 	case stabilityNoteID:
-		return worker || gk == machineKind || isControlPlaneKind(gk)
+		return worker || gk == model.MachineKind || isControlPlaneKind(gk)
 	case classNoteID:
-		return gk == classKind
+		return gk == model.ClusterClassKind
 	case crdSchemaNoteID:
-		return gk == crdKind
+		return gk == model.CRDKind
 	}
 	return false
 }

@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
@@ -25,10 +27,7 @@ func (p *Pool) existsBeforeAndAfter() bool { return p.Old != nil && p.New != nil
 
 // entry returns the new entry, or the old one of a removed pool.
 func (p *Pool) entry() *Entry {
-	if p.New != nil {
-		return p.New
-	}
-	return p.Old
+	return cmp.Or(p.New, p.Old)
 }
 
 // isPinned reports whether the pool has a pin after the change, and wasPinned whether before.

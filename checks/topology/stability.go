@@ -115,7 +115,7 @@ func (c *Change) missingStabilityInput() []string {
 			missing = append(missing, kind.String()+"s")
 		}
 	}
-	if c.hadPoolOfKind(MachineDeployment) && !c.baseHasAll(machineKind) {
+	if c.hadPoolOfKind(MachineDeployment) && !c.baseHasAll(model.MachineKind) {
 		missing = append(missing, "Machines")
 	}
 	if c.baseIsManifest {

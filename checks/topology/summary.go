@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Stay describes a pool that does not follow a new topology version, because of a pin (a version of its
@@ -24,10 +25,7 @@ type Stay struct {
 
 // heldPools describes the pools that stay at their version while the topology upgrades.
 func (c *Change) heldPools() []Stay {
-	held := map[string]bool{}
-	for _, name := range c.plan.Held {
-		held[name] = true
-	}
+	held := lists.Set(c.plan.Held)
 	var out []Stay
 	for _, p := range c.Pools {
 		if !held[p.String()] || p.New == nil {

@@ -66,7 +66,7 @@ func (w *Worker) kubeletVersionWithOtherSuffix() string {
 	}
 	found := ""
 	for _, o := range append(append([]*model.Object{}, w.machines...), w.nodes...) {
-		if o.Kind == machineKind.Kind && o.Get("spec", "version").Text() != w.versionText() {
+		if o.Kind == model.MachineKind.Kind && o.Get("spec", "version").Text() != w.versionText() {
 			return ""
 		}
 		kubelet := kubeletVersion(o)

@@ -24,7 +24,7 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 	}
 	inner := innerCluster(cluster)
 	if inner.Name != "" {
-		in.Cluster, _ = s.Get(inner.GroupKind, inner.Namespace, inner.Name)
+		in.Cluster = s.Find(inner)
 	}
 	if in.Paused {
 		paused := Condition{Reason: "Paused", Message: "it is paused, so no pool is created"}

@@ -8,7 +8,7 @@ import (
 
 // Canonical serializes the value so that equal values give equal text, whatever their YAML style and
 // order of keys. It omits the fields for which skip is true, at any depth, and the top-level keys in
-// except.
+// except. skip may be nil.
 func (v Value) Canonical(skip func(key string, field Value) bool, except ...string) string {
 	return string(v.appendCanonical(make([]byte, 0, 256), skip, except))
 }
@@ -34,7 +34,7 @@ func (v Value) appendFields(b []byte, skip func(string, Value) bool, except []st
 	}
 	fields := make([]field, 0, 8)
 	for key, value := range v.Fields() {
-		if !skip(key, value) && !slices.Contains(except, key) {
+		if (skip == nil || !skip(key, value)) && !slices.Contains(except, key) {
 			fields = append(fields, field{key, value})
 		}
 	}

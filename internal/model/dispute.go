@@ -53,9 +53,8 @@ func FindDisputes(v Value) []Dispute {
 
 func collectDisputes(out []Dispute, v Value, keys []string) []Dispute {
 	if other := v.tree.KubectlValue(int(v.node)); other != nil {
-		skipsNothing := func(string, Value) bool { return false }
 		kubectl := ValueOf(other)
-		if kubectl.Canonical(skipsNothing) == v.Canonical(skipsNothing) {
+		if kubectl.Canonical(nil) == v.Canonical(nil) {
 			return out
 		}
 		return append(out, Dispute{Keys: slices.Clone(keys), Kustomize: v.Alone(), Kubectl: kubectl})

@@ -81,11 +81,8 @@ func collectRepeats(out []DuplicateKey, v Value, origin Origin, seen map[*tree.R
 			out = append(out, DuplicateKey{Path: v.Get(r.Key).Path(), First: at(r.First), Second: at(r.Second)})
 		}
 	}
-	for _, field := range v.Fields() {
-		out = collectRepeats(out, field, origin, seen)
-	}
-	for _, item := range v.Items() {
-		out = collectRepeats(out, item, origin, seen)
+	for _, child := range v.Children() {
+		out = collectRepeats(out, child, origin, seen)
 	}
 	return out
 }

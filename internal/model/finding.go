@@ -33,6 +33,14 @@ type ObjectRef struct {
 	Name       string `json:"name"`
 }
 
+// Key identifies the object whatever its API version. It is zero for nil.
+func (r *ObjectRef) Key() ObjectRef {
+	if r == nil {
+		return ObjectRef{}
+	}
+	return ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}
+}
+
 // Position is a place in a file; Line and Column count from 1, zero means
 // unknown. The zero Position stands for "no file".
 type Position struct {

@@ -138,3 +138,12 @@ func (o *Object) At(v Value) Position {
 // Rendered reports whether the object is a manifest that no API server has
 // seen: it has neither a status nor a resourceVersion.
 func (o *Object) Rendered() bool { return o.Provenance() == Manifest }
+
+// EditedCopy returns a copy of an object after an edit of its YAML nodes. Positions are kept.
+func EditedCopy(o *Object, edit func(root *yaml.Node)) *Object {
+	root := o.Node()
+	edit(root)
+	out := *o
+	out.Value = NewValue(root)
+	return &out
+}

@@ -63,3 +63,10 @@ func ValuesAtExcept(v Value, path []string, skip func(Value) bool) []Value {
 	}
 	return found
 }
+
+// IsAtOrBelow reports whether path is parent, or a field or list item inside it: spec.config is a parent of
+// spec.config[0], but not of spec.configuration. The empty path is that of the whole object.
+func IsAtOrBelow(path, parent string) bool {
+	rest, ok := strings.CutPrefix(path, parent)
+	return ok && (parent == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
+}

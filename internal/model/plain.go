@@ -1,10 +1,17 @@
 package model
 
 import (
+	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
 )
+
+// PlainJSON encodes decoded data with sorted keys. Only NaN and infinities fail, which no API accepts.
+func PlainJSON[T any](data T) string {
+	text, _ := json.Marshal(data)
+	return string(text)
+}
 
 // Plain returns the value as Go data in the shape that Kubernetes' converters
 // take: map[string]any, []any, string, bool, int64, float64 and nil. An absent

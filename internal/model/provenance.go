@@ -1,6 +1,9 @@
 package model
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // This file decides whether an object is a manifest or shows the state of a cluster. A status alone
 // does not tell them apart:
@@ -70,17 +73,9 @@ func (o *Object) WithoutEmptyStatus() *Object {
 }
 
 func hasOnlyZeroValues(v Value) bool {
-	for _, field := range v.Fields() {
-		if !hasOnlyZeroValues(field) {
-			return false
-		}
-	}
-	for _, item := range v.Items() {
-		if !hasOnlyZeroValues(item) {
-			return false
-		}
-	}
-	return !v.IsScalar() || slices.Contains([]string{"", "0", "0.0", "false"}, v.Text())
+	return !v.Any(func(_ string, field Value) bool {
+		return field.IsScalar() && !slices.Contains([]string{"", "0", "0.0", "false"}, field.Text())
+	})
 }
 
 func withoutFields(o *Object, fields ...Value) *Object {
@@ -96,10 +91,7 @@ func withoutFields(o *Object, fields ...Value) *Object {
 // AsRead returns the object as it was before AsManifest or WithoutEmptyStatus, or o itself if they
 // dropped nothing. It is for hashes that users have stored, and for checks that read committed dumps.
 func (o *Object) AsRead() *Object {
-	if o.asRead != nil {
-		return o.asRead
-	}
-	return o
+	return cmp.Or(o.asRead, o)
 }
 
 // IsExport reports whether an object was saved from a cluster, even if it now serves as a manifest.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	shared "unique"
@@ -129,9 +130,7 @@ type Sink struct {
 // Report adds a finding of the current rule. An empty severity becomes the rule's default.
 func (s *Sink) Report(f Finding) {
 	f.Rule = s.currentRule.ID
-	if f.Severity == "" {
-		f.Severity = s.currentRule.Severity
-	}
+	f.Severity = cmp.Or(f.Severity, s.currentRule.Severity)
 
 	// Many objects get the same message and field, so the strings are interned.
 	f.Message = shared.Make(truncateMessage(f.Message)).Value()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Snapshot is an immutable set of Kubernetes objects, indexed by group, kind, namespace and name. It
@@ -132,6 +133,15 @@ func (s *Snapshot) List(gk GroupKind, namespace string) []*Object {
 	return all[from:to]
 }
 
+// ListUnambiguous returns the objects of a kind, except those with a duplicate YAML key, whose meaning is
+// uncertain. The snapshot may be nil.
+func (s *Snapshot) ListUnambiguous(gk GroupKind) []*Object {
+	if s == nil {
+		return nil
+	}
+	return lists.Filter(s.byKind[gk], func(o *Object) bool { return len(o.Duplicates) == 0 })
+}
+
 // Get finds one object.
 func (s *Snapshot) Get(gk GroupKind, namespace, name string) (*Object, bool) {
 	list := s.byKind[gk]
@@ -142,16 +152,30 @@ func (s *Snapshot) Get(gk GroupKind, namespace, name string) (*Object, bool) {
 	return list[i], true
 }
 
+// Find returns the object that a reference names, or nil. The snapshot may be nil.
+func (s *Snapshot) Find(ref Reference) *Object {
+	if s == nil {
+		return nil
+	}
+	o, _ := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	return o
+}
+
+// FindIn takes an object from the first snapshot that has it. A snapshot may be nil.
+func FindIn(ref Reference, snapshots ...*Snapshot) *Object {
+	for _, s := range snapshots {
+		if o := s.Find(ref); o != nil {
+			return o
+		}
+	}
+	return nil
+}
+
 // Kinds lists the kinds that have objects, sorted.
 func (s *Snapshot) Kinds() []GroupKind {
-	out := make([]GroupKind, 0, len(s.byKind))
-	for gk := range s.byKind {
-		out = append(out, gk)
-	}
-	slices.SortFunc(out, func(a, b GroupKind) int {
+	return slices.SortedFunc(maps.Keys(s.byKind), func(a, b GroupKind) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Kind, b.Kind))
 	})
-	return out
 }
 
 // All returns every object, sorted by kind, namespace and name.

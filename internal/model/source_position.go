@@ -62,19 +62,11 @@ func (s Source) valueAt(built Value, path string) Value {
 		return correspondingValue(built, s.Value, path)
 	}
 	for _, op := range slices.Backward(s.Items()) {
-		if rest, isBelow := cutParentPath(path, patchTarget(built, op).Path()); isBelow {
-			return op.Get("value").Follow(rest)
+		if target := patchTarget(built, op).Path(); target != "" && IsAtOrBelow(path, target) {
+			return op.Get("value").Follow(strings.TrimPrefix(path, target))
 		}
 	}
 	return Value{}
-}
-
-// cutParentPath is strings.CutPrefix for whole segments: spec.config is a parent of spec.config[0], but
-// not of spec.configuration.
-func cutParentPath(path, parent string) (rest string, found bool) {
-	rest, found = strings.CutPrefix(path, parent)
-	endsAtSegment := rest == "" || rest[0] == '.' || rest[0] == '['
-	return rest, found && parent != "" && endsAtSegment
 }
 
 // patchTarget returns the value in the built object that a JSON patch operation wrote. Later operations

@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Value is a node in an object's YAML tree. The zero Value is absent, and every method works on it, so
@@ -163,6 +164,13 @@ func (v Value) Items() []Value {
 	return out
 }
 
+// ItemWith returns the first item of a list whose field has the text, such as the entry with a name. It is absent
+// if there is none.
+func (v Value) ItemWith(field, text string) Value {
+	item, _ := lists.Find(v.Items(), func(item Value) bool { return item.Find(field).Text() == text })
+	return item
+}
+
 // Fields iterates over the entries of a mapping in file order.
 func (v Value) Fields() iter.Seq2[string, Value] {
 	return func(yield func(string, Value) bool) {
@@ -177,6 +185,17 @@ func (v Value) Fields() iter.Seq2[string, Value] {
 			}
 		}
 	}
+}
+
+// Keys lists the keys of mappings, each once, in the order in which they occur.
+func Keys(mappings ...Value) []string {
+	var keys []string
+	for _, m := range mappings {
+		for key := range m.Fields() {
+			keys = append(keys, key)
+		}
+	}
+	return lists.Distinct(keys)
 }
 
 // TextMap returns the texts of a mapping's values, such as labels.

@@ -87,3 +87,12 @@ func (v Value) Bool() (value, ok bool) {
 func (v Value) decode(into any) error {
 	return (&yaml.Node{Kind: yaml.ScalarNode, Tag: v.Tag(), Value: v.Written()}).Decode(into)
 }
+
+// Duration reads a text such as "20m", or a number of seconds. It is zero for anything else.
+func (v Value) Duration() time.Duration {
+	if seconds, isNumber := v.Int(); isNumber {
+		return time.Duration(seconds) * time.Second
+	}
+	duration, _ := time.ParseDuration(v.Text())
+	return duration
+}

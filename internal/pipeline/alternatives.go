@@ -88,10 +88,7 @@ func (p *partition) definitionsForRules(s *Scope, key target.Key) []*apply.Outco
 		return nil
 	}
 
-	changesController := map[*apply.Outcome]bool{}
-	for _, o := range controllerChanges(slices.Concat(s.orderedOutcomes, hidden)) {
-		changesController[o] = true
-	}
+	changesController := lists.Set(controllerChanges(slices.Concat(s.orderedOutcomes, hidden)))
 	pools := s.refsWhere(func(o *apply.Outcome) bool { return kinds.OwnsMachines(o.GroupKind) })
 	usedByPools := sync.OnceValue(func() map[model.Reference]bool { return s.deps.Used(pools...) })
 	return lists.Filter(hidden, func(o *apply.Outcome) bool {

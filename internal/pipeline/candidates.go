@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -42,7 +43,7 @@ func (c *Change) changesOnlyCandidatesOf(u *target.Unit, edits []render.Candidat
 		if !o.Changes() || !mayAffectUnchangedUnits(o, readByUnits) {
 			return false
 		}
-		name := manifest.SecretOf(slices.Concat(o.RenderedInHead, o.RenderedInBase)[0].Object.Object)
+		name := kinds.SecretOf(slices.Concat(o.RenderedInHead, o.RenderedInBase)[0].Object.Object)
 		return !slices.ContainsFunc(edits, func(e render.CandidateEdit) bool {
 			return e.Name.GroupKind == name.GroupKind && e.Name.Name == name.Name
 		})

@@ -199,10 +199,7 @@ func mayComeFromManifest(o *model.Object) bool {
 // PrunedUnexamined lists the objects that the change may prune, and whose content is unknown. For a live
 // base, the caller passes the removed objects that it could not examine.
 func (c *Change) PrunedUnexamined(unexamined []model.Reference) []model.Reference {
-	isUnexamined := map[model.Reference]bool{}
-	for _, ref := range slices.Concat(c.undecided, unexamined) {
-		isUnexamined[ref] = true
-	}
+	isUnexamined := lists.Set(slices.Concat(c.undecided, unexamined))
 
 	var pruned []model.Reference
 	for _, u := range c.Units.Base {

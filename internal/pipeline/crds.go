@@ -42,7 +42,7 @@ func (c *Change) crdWithSpec(rendered target.DeliveredObject, textOf func(Change
 	}
 	for _, text := range texts {
 		if spec := specOfCRD(text, rendered.Name); spec != nil {
-			return manifest.EditedCopy(rendered.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
+			return model.EditedCopy(rendered.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
 		}
 	}
 	return nil

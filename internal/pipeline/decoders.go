@@ -53,7 +53,7 @@ func plainManifestsAsApplied(head, stored *model.Snapshot) *model.Snapshot {
 	return model.MapObjects(head, func(o *model.Object) *model.Object {
 		var old *model.Object
 		if stored != nil && len(model.Disputes(o)) > 0 {
-			old, _ = stored.Get(o.GroupKind(), o.Namespace, o.Name)
+			old = stored.Find(o.Reference())
 		}
 		return apply.ReadAgainstStored(o, old)
 	})

@@ -28,7 +28,7 @@ func (c *Change) Identities() []identity.Object {
 		if isListed[o.Reference] || len(rendered) == 0 || neverExists {
 			continue
 		}
-		object := identity.Object{Cluster: ClusterOfOutput(rendered[0].Unit), New: firstOrNil(o.Desired), Old: firstOrNil(o.Old), Reported: isReported[o]}
+		object := identity.Object{Cluster: ClusterOfOutput(rendered[0].Unit), New: lists.First(o.Desired), Old: lists.First(o.Old), Reported: isReported[o]}
 		objects = append(objects, identity.WithAliases(object, listings[o.Entry]))
 	}
 	return objects
@@ -101,11 +101,4 @@ func (c *Change) definitionsWithSameNames() []identity.Object {
 
 	byName := lists.GroupBy(all, func(o identity.Object) model.Reference { return o.Latest().Reference() })
 	return slices.Concat(lists.Filter(byName, func(sameName []identity.Object) bool { return len(sameName) > 1 })...)
-}
-
-func firstOrNil(objects []*model.Object) *model.Object {
-	if len(objects) == 0 {
-		return nil
-	}
-	return objects[0]
 }

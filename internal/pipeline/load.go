@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // Load reads and renders one side (base or head) of a change. It first streams the input as plain
@@ -164,7 +165,7 @@ func unitDefinitions(s *model.Snapshot) []*model.Object {
 // isInLargerRepository reports whether a named folder is a tracked part of a git repository, whose
 // other units may deliver it.
 func isInLargerRepository(ctx context.Context, names []string) bool {
-	locations, _ := locate(lists.Filter(names, isDir)) // the folders were just read
+	locations, _ := locate(lists.Filter(names, realpath.IsDir)) // the folders were just read
 	return slices.ContainsFunc(locations, func(l *location) bool {
 		if !l.isGit || slices.Contains(l.paths(), ".") {
 			return false
@@ -194,7 +195,7 @@ func discoverUnits(ctx context.Context, o Options, in Input, sources sourcesByFo
 		if err := l.expandGlobs(revision.Directory(l.root)); err != nil {
 			return nil, err
 		}
-		if in.Kustomize != "" && !isDir(in.Kustomize) {
+		if in.Kustomize != "" && !realpath.IsDir(in.Kustomize) {
 			return nil, manifest.Errorf(model.Position{File: in.Kustomize}, "not a directory")
 		}
 		if err := side.addGraph(ctx, l.newRenderer(ctx, o), l.renderInput(in, l.treeOnDisk(ctx, in))); err != nil {

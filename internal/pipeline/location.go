@@ -3,7 +3,6 @@ package pipeline
 import (
 	"context"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -81,7 +80,7 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 			named = append(named, p)
 			continue
 		}
-		if isDir(p.typed) { // macOS opens "Clusters" for "clusters", but the trees would show nothing in it.
+		if realpath.IsDir(p.typed) { // macOS opens "Clusters" for "clusters", but the trees would show nothing in it.
 			return manifest.Errorf(model.Position{File: p.typed}, "its parent folder lists no such name: check the letter case, and the permissions of the folders above it")
 		}
 		typedFolder, _ := doublestar.SplitPattern(p.typed)
@@ -99,11 +98,6 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 	}
 	l.named = named
 	return nil
-}
-
-func isDir(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
 }
 
 func (l *location) newRenderer(ctx context.Context, o Options) *render.Renderer {
@@ -125,7 +119,7 @@ func (l *location) takeArchives() []namedPath {
 	var archives, others []namedPath
 	for _, p := range l.named {
 		switch {
-		case isDir(p.typed):
+		case realpath.IsDir(p.typed):
 			others = append(others, p)
 		case revision.IsArchive(p.fromRoot), revision.HoldsArchive(p.typed):
 			archives = append(archives, p)

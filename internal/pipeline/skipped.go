@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // AddSkippedFiles finds changed manifests that a comparison of two folders or archives would overlook. The
@@ -40,7 +41,7 @@ func (c *Change) AddSkippedFiles(ctx context.Context, o Options, head, base Inpu
 }
 
 func (c *Change) addChangedSkippedFiles(inputPath string, headFiles, baseFiles *render.Graph) {
-	if !isDir(inputPath) {
+	if !realpath.IsDir(inputPath) {
 		inputPath += "!" // as positions name the members of an archive
 	}
 	for _, name := range lists.SortedUnique(slices.Concat(skippedFiles(headFiles, "."), skippedFiles(baseFiles, "."))) {

@@ -81,10 +81,7 @@ func (c *Change) UnreadValues() []string { return c.head.UnreadValues() }
 
 // UnreadValues lists the values files of a side that no unit reads.
 func (s *Side) UnreadValues() []string {
-	read := map[string]bool{}
-	for _, name := range lists.FlatMap(s.Units(), func(u *render.Unit) []string { return u.InputFiles }) {
-		read[name] = true
-	}
+	read := lists.Set(lists.FlatMap(s.Units(), func(u *render.Unit) []string { return u.InputFiles }))
 	var out []string
 	for _, g := range s.Graphs {
 		for _, name := range g.LooseValues() {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -136,7 +137,7 @@ func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys 
 		r.Approval().AddIgnoringChanges(o.Public(o.Find("data"), unusedKeys...)) // only the parsed values count as a change
 	case ref.GroupKind == manifest.ConfigMap:
 		r.Approval().Add(o.Public(o.Find("data"), unusedKeys...))
-	case manifest.MakesSecret(o.GroupKind()):
+	case kinds.MakesSecret(o.GroupKind()):
 		r.Approval().Add(o.Public(o.Find("spec"), FluxSchedulingFields...))
 	}
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // DeliveredObject answers Helm's `lookup` without a cluster. If a chart calls
@@ -61,10 +62,7 @@ func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 
 // buildCatalog reads the revision again, and renders the units that may deliver the kind.
 func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
-	filesWithKind := map[string]bool{}
-	for _, name := range g.ManifestsWith(kind.Kind, kind.Group) {
-		filesWithKind[name] = true
-	}
+	filesWithKind := lists.Set(g.ManifestsWith(kind.Kind, kind.Group))
 	mayBeGenerated := kind == manifest.ConfigMap // a configMapGenerator does not name the kind
 	showsFluxVersion := func(n *node) bool { return kind == deployment && n.installsFluxChart() }
 	if len(filesWithKind) == 0 && !mayBeGenerated && !slices.ContainsFunc(g.activeNodes(), showsFluxVersion) {

@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -24,7 +25,7 @@ func (g *Graph) clusterSecretsByName(set *node) [][]providedObject {
 	})
 	secrets := lists.Filter(g.index[ClusterSecrets], func(p providedObject) bool { return !g.isOfAnotherArgoCD(p, set, namesakes) })
 
-	byName := lists.GroupBy(secrets, func(p providedObject) string { return manifest.SecretOf(p.Object.Object).Name })
+	byName := lists.GroupBy(secrets, func(p providedObject) string { return kinds.SecretOf(p.Object.Object).Name })
 	return lists.FlatMap(byName, func(sameName []providedObject) [][]providedObject {
 		lacksNamespace := func(p providedObject) bool { return !hasOwnNamespace(p) }
 		if len(sameName) == 1 || slices.ContainsFunc(sameName, lacksNamespace) { // One without a namespace may be a copy of any.

@@ -66,12 +66,7 @@ func (u *Unit) LimitOfHelm3() (Gap, bool) {
 	if _, renders := u.ObjectsOfHelm3(); renders && isUnknownInHelm4 {
 		return Gap{}, false
 	}
-	for _, gap := range n.helm3Output.Gaps {
-		if isLimit(gap) {
-			return gap, true
-		}
-	}
-	return Gap{}, false
+	return lists.Find(n.helm3Output.Gaps, isLimit)
 }
 
 // renderWithHelm3 renders a new plan of the unit, since the render steps of a plan run only once.

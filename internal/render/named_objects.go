@@ -76,15 +76,9 @@ func (g *Graph) textOf(name string) string {
 }
 
 func anyTextIn(v model.Value, matches func(string) bool) bool {
-	if text := v.Text(); text != "" {
-		return matches(text)
-	}
-	for key, field := range v.Fields() {
-		if matches(key) || anyTextIn(field, matches) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return anyTextIn(item, matches) })
+	return v.Any(func(key string, field model.Value) bool {
+		return key != "" && matches(key) || field.Text() != "" && matches(field.Text())
+	})
 }
 
 func hasWord(text, word string) bool {

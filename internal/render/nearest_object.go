@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -42,7 +43,7 @@ func nameOf(ref model.Reference, definitions []providedObject) model.Reference {
 		return ref
 	}
 	explicit := slices.IndexFunc(definitions, hasOwnNamespace)
-	return manifest.SecretOf(definitions[max(explicit, 0)].Object.Object)
+	return kinds.SecretOf(definitions[max(explicit, 0)].Object.Object)
 }
 
 // usedOf returns the nearest definitions of one name, unless UseCandidates has chosen another, or none.

@@ -61,7 +61,7 @@ func (o *Object) Public(v model.Value, except ...string) string {
 	if len(hidden) == 0 || !v.Present() {
 		return manifest.Canonical(v, except...)
 	}
-	restored := manifest.EditedCopy(o.Object, func(root *yaml.Node) {
+	restored := model.EditedCopy(o.Object, func(root *yaml.Node) {
 		for _, p := range lists.Filter(hidden, func(p model.Placeholder) bool { return p.Field != "" }) {
 			manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
 		}
@@ -99,7 +99,7 @@ func DestinationOf(o *model.Object) string {
 // Link names a ConfigMap, Secret or Namespace as a pool would refer to it. An ExternalSecret or the like
 // stands for the Secret that it generates.
 func (o *Object) Link() kinds.Link {
-	if manifest.MakesSecret(o.GroupKind()) {
+	if kinds.MakesSecret(o.GroupKind()) {
 		return kinds.Link{Kind: manifest.Secret.Kind, Name: cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)}
 	}
 	return kinds.Link{Kind: o.Kind, Name: o.Name}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -57,7 +58,7 @@ func (index objectIndex) addUnderAllKeys(p providedObject) {
 	o, kind := p.Object, p.GroupKind()
 	if kind.Group == wellknown.FluxSourceGroup || manifest.ContentOf(kind) == manifest.ConfigMapsAndSecrets {
 		ref := o.Reference()
-		if manifest.MakesSecret(kind) { // a SealedSecret or ExternalSecret is found by the Secret that it makes
+		if kinds.MakesSecret(kind) { // a SealedSecret or ExternalSecret is found by the Secret that it makes
 			ref.GroupKind, ref.Name = manifest.Secret, o.Link().Name
 		}
 		index.add(ref, p)

@@ -77,7 +77,7 @@ func targetKinds(edit kustomize.Edit) []string {
 	switch {
 	case (selectsAddOnCRD || selectsAnyNamespace) && !edit.Deletes():
 		return nil // only deleting those can take pools with it
-	case manifest.MakesSecret(model.GroupKind{Group: target.Group, Kind: target.Kind}): // such as a SealedSecret
+	case kinds.MakesSecret(model.GroupKind{Group: target.Group, Kind: target.Kind}): // such as a SealedSecret
 		return []string{manifest.Secret.Kind}
 	case target.Kind == "" && target.Name == "": // it selects by labels or the like
 		if edit.Deletes() && edit.MaySelect(manifest.CRD) {

@@ -54,7 +54,7 @@ type Opaque struct {
 // markEncrypted finds the values that SOPS encrypted or that a generator could not read.
 func (o *Object) markEncrypted() {
 	if o.Find("sops").Exists() {
-		o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"sops"}, nil) })
+		o.Object = model.EditedCopy(o.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"sops"}, nil) })
 	}
 	if !o.Mentions(manifest.CiphertextPrefix) && !o.Mentions(kustomize.Unavailable) {
 		return

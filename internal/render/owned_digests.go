@@ -65,10 +65,7 @@ type ownedFiles struct {
 func (g *Graph) describeOwned(n *node, files []string, buildFails bool) ownedFiles {
 	files = g.withoutApprovals(files)
 	compared := lists.SortedUnique(slices.Concat(files, g.withoutApprovals(g.unchangedNearbyFiles(n))))
-	isInput := make(map[string]bool, len(n.inputFiles))
-	for _, name := range n.inputFiles {
-		isInput[name] = true
-	}
+	isInput := lists.Set(n.inputFiles)
 	unread := lists.Filter(files, func(name string) bool { return !isInput[name] })
 
 	owned := ownedFiles{

@@ -28,9 +28,12 @@ var withinMinor = regexp.MustCompile(`^[~=]?v?(\d+\.\d+)(\.[\w*.+-]+)?$`)
 func seriesOfChart(c PublishedChart) string {
 	v, err := semver.NewVersion(c.Version)
 	for _, row := range helmOfCharts {
+		if err != nil || row.chart != c.Name {
+			continue
+		}
 		versions, _ := semver.NewConstraint(row.versions) // The table has only valid ranges.
 		switch {
-		case err != nil || row.chart != c.Name || !versions.Check(v):
+		case !versions.Check(v):
 			continue
 		case row.helm == UnknownHelm:
 			return "chart " + v.String()

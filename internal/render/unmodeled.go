@@ -8,15 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// PrefixFields prepends a parent path to each field name.
-func PrefixFields(parent string, fields []string) []string {
-	out := make([]string, len(fields))
-	for i, field := range fields {
-		out[i] = parent + "." + field
-	}
-	return out
-}
-
 // NoteUnmodeled records the fields below v, a part of o, that are not in known. Rendering ignores such
 // fields, so a change to one is reported; see Unit.Unmodeled.
 func (r *Recipe) NoteUnmodeled(o *Object, v model.Value, known []string) {

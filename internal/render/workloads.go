@@ -96,11 +96,8 @@ var podReferenceFields = map[model.GroupKind][]string{
 
 // podSpecReads searches v, which contains the spec of a pod at any depth.
 func podSpecReads(v model.Value, ref model.Reference) bool {
-	for key, field := range v.Fields() {
+	return v.Any(func(key string, field model.Value) bool {
 		hasName := field.Find("name").Text() == ref.Name || field.Find("secretName").Text() == ref.Name
-		if hasName && slices.Contains(podReferenceFields[ref.GroupKind], key) || podSpecReads(field, ref) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return podSpecReads(item, ref) })
+		return hasName && slices.Contains(podReferenceFields[ref.GroupKind], key)
+	})
 }

@@ -8,6 +8,8 @@ import (
 	"go.yaml.in/yaml/v3"
 	sigsyaml "sigs.k8s.io/yaml"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -26,27 +28,27 @@ func (l *Loaded) Effective() []Row {
 		l.row("base", l.Base != nil, l.describeBase(), nil),
 		l.row("profile", l.Profile != "", l.Profile, "caep"),
 		l.row("featureGates", len(l.FeatureGates) > 0, l.FeatureGates, map[string]bool{}),
-		l.row("maxMinorSkew", l.MaxMinorSkew != nil, deref(l.MaxMinorSkew), nil),
-		l.row("noRollout", l.NoRollout != nil, deref(l.NoRollout), false),
-		l.row("requireApproval", l.RequireApproval != nil, deref(l.RequireApproval), false),
-		l.row("gateScaleDown", l.GateScaleDown != nil, deref(l.GateScaleDown), true),
+		l.row("maxMinorSkew", l.MaxMinorSkew != nil, ptr.Deref(l.MaxMinorSkew, 0), nil),
+		l.row("noRollout", l.NoRollout != nil, ptr.Deref(l.NoRollout, false), false),
+		l.row("requireApproval", l.RequireApproval != nil, ptr.Deref(l.RequireApproval, false), false),
+		l.row("gateScaleDown", l.GateScaleDown != nil, ptr.Deref(l.GateScaleDown, false), true),
 		l.row("approvalsDir", l.ApprovalsDir != "", l.ApprovalsDir, "rollout-approvals"),
-		l.row("fetch", l.Fetch != nil, deref(l.Fetch), false),
+		l.row("fetch", l.Fetch != nil, ptr.Deref(l.Fetch, false), false),
 		l.row("fetchAllow", len(l.FetchAllow) > 0, l.FetchAllow, []string{}),
 		l.row("machineKinds", len(l.MachineKinds) > 0, l.MachineKinds, []string{}),
 		l.row("lookup", len(l.Lookup) > 0, l.Lookup, []string{}),
 		l.row("crds", len(l.CRDs) > 0, l.CRDs, []string{}),
 		l.row("releases", len(l.Releases) > 0, l.maskedReleases(), []string{}),
 		l.row("unrelated", len(l.Unrelated) > 0, l.Unrelated, []string{}),
-		l.row("maxMachines", l.MaxMachines != nil, deref(l.MaxMachines), nil),
+		l.row("maxMachines", l.MaxMachines != nil, ptr.Deref(l.MaxMachines, 0), nil),
 		l.row("set", len(l.Set) > 0, l.Set, map[string]string{}),
 		l.row("setFrom", len(l.SetFrom) > 0, l.SetFrom, []string{}),
 		l.row("failOn", l.FailOn != "", l.FailOn, "error"),
-		l.row("requireComplete", l.RequireComplete != nil, deref(l.RequireComplete), false),
+		l.row("requireComplete", l.RequireComplete != nil, ptr.Deref(l.RequireComplete, false), false),
 		l.row("stuckAfter", l.StuckAfter != "", l.StuckAfter, nil),
 		l.row("emit", l.Emit != "", l.Emit, "items"),
-		l.row("stamp", l.Stamp != nil, deref(l.Stamp), false),
-		l.row("prune", l.Prune != nil, deref(l.Prune), nil),
+		l.row("stamp", l.Stamp != nil, ptr.Deref(l.Stamp, false), false),
+		l.row("prune", l.Prune != nil, ptr.Deref(l.Prune, false), nil),
 		l.row("modules", len(l.Modules) > 0, l.Modules, []string{}),
 		l.row("renderPin", l.RenderPin != nil, describeRenderPin(l.RenderPin), nil),
 		l.row("baseline", l.Baseline != "", l.Path(l.Baseline), nil),
@@ -79,13 +81,6 @@ func (l *Loaded) describeBase() map[string][]string {
 		out["objects"] = append(out["objects"], v.Get("kind").Text()+"/"+v.Get("metadata", "name").Text())
 	}
 	return out
-}
-
-func deref[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 // describeRenderPin returns the file name, or "(object)" for an inline RenderPin.

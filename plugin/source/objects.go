@@ -105,12 +105,8 @@ func startsWithObject(list []model.Value) bool {
 func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	o := model.ObjectOf(v, c.origin)
 	useLastTypeMeta(o)
-	if o.APIVersion == "" {
-		o.APIVersion = defaults.apiVersion
-	}
-	if o.Kind == "" {
-		o.Kind = defaults.kind
-	}
+	o.APIVersion = cmp.Or(o.APIVersion, defaults.apiVersion)
+	o.Kind = cmp.Or(o.Kind, defaults.kind)
 	switch items := v.Get("items"); {
 	case o.APIVersion == "" || o.Kind == "":
 		c.skipNonObject(o)

@@ -1,13 +1,12 @@
 package source
 
 import (
-	"sync"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -28,7 +27,7 @@ func (c *collector) wants(o *model.Object) bool {
 // isWantedController reports whether o is a controller's Deployment or the Job that installs it. These
 // are read whenever clusterctl's Provider objects are.
 func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool {
-	if gk := o.GroupKind(); gk != install.DeploymentKind && gk != install.JobKind {
+	if gk := o.GroupKind(); gk != model.DeploymentKind && gk != install.JobKind {
 		return false
 	}
 	return kinds(model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}) && install.InstallsController(o)
@@ -36,16 +35,8 @@ func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool 
 
 // memoizeKinds caches the answers of a kind filter, since many objects have few kinds.
 func memoizeKinds(kinds func(model.GroupKind) bool) func(model.GroupKind) bool {
-	var mu sync.Mutex
-	known := map[model.GroupKind]bool{}
+	var known manifest.Memo[model.GroupKind, bool]
 	return func(gk model.GroupKind) bool {
-		mu.Lock()
-		defer mu.Unlock()
-		answer, seen := known[gk]
-		if !seen {
-			answer = kinds(gk)
-			known[gk] = answer
-		}
-		return answer
+		return known.Get(gk, func() bool { return kinds(gk) })
 	}
 }

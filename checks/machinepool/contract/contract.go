@@ -4,10 +4,11 @@
 package contract
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Contract is one version of the contract for one role (kind of module).
@@ -70,20 +71,12 @@ type Output struct {
 
 // Input finds an input by name.
 func (c Contract) Input(name string) (Input, bool) {
-	i := slices.IndexFunc(c.Inputs, func(in Input) bool { return in.Name == name })
-	if i < 0 {
-		return Input{}, false
-	}
-	return c.Inputs[i], true
+	return lists.Find(c.Inputs, func(in Input) bool { return in.Name == name })
 }
 
 // Output finds an output by name.
 func (c Contract) Output(name string) (Output, bool) {
-	i := slices.IndexFunc(c.Outputs, func(o Output) bool { return o.Name == name })
-	if i < 0 {
-		return Output{}, false
-	}
-	return c.Outputs[i], true
+	return lists.Find(c.Outputs, func(o Output) bool { return o.Name == name })
 }
 
 // Reserved reports whether only the contract may use the name.

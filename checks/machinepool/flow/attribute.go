@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -81,7 +82,7 @@ func (n *Node) computedAttributeTaint(name string) Taint {
 	for _, rule := range n.typeFacts.Updates {
 		if slices.Contains(rule.Attributes, name) {
 			causesUpdate := n.updateTaintExcept(rule.Except)
-			ruleApplies := min(n.factsCertainty, n.meetsAllConditions(rule.Needs))
+			ruleApplies := min(n.factsCertainty, MeetsAll(rule.Needs, n.Meets))
 			t = join(t, causesUpdate.atMost(ruleApplies))
 		}
 	}
@@ -96,11 +97,8 @@ func (n *Node) computedAttributeTaint(name string) Taint {
 //	triggers_replace = var.s
 //	lifecycle { ignore_changes = [input] }
 func (n *Node) mirroredArgument(name string, written *Value) *Value {
-	effective := n.effectiveArguments().fields[name] // without the parts in ignore_changes
-	if effective == nil {
-		effective = untainted
-	}
-	if effective == written { // Nothing is ignored.
+	effective := cmp.Or(n.effectiveArguments().fields[name], untainted) // without the parts in ignore_changes
+	if effective == written {                                           // Nothing is ignored.
 		return written
 	}
 	return effective.withTaint(intersect(n.Replacement(), written.totalTaint()))

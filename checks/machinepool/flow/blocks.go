@@ -8,9 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// metaArguments are handled by Terraform itself, not by the provider.
-var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
-
 // evalBody returns which inputs each argument of a block depends on (its taints), as an object with a
 // field for each argument that is not in skip. The nested blocks of each type become a list. path is the
 // block's address, with which findings show how an input reaches an argument. For example:

@@ -65,7 +65,7 @@ func triggerTaint(v *Value) Taint {
 // its launch template changes (e.Arguments) or an argument that instance_refresh.triggers names
 // (e.Listed).
 func (n *Node) effectTaint(e provider.Effect) Taint {
-	enabled := n.meetsAllConditions(e.Needs)
+	enabled := MeetsAll(e.Needs, n.Meets)
 	if enabled == No {
 		return Taint{}
 	}

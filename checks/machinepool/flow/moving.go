@@ -69,7 +69,7 @@ func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	case n.hasExactFilter(m.ExactFilters):
 		return No
 	}
-	return n.meetsAllConditions(m.Needs) // such as most_recent = true
+	return MeetsAll(m.Needs, n.Meets) // such as most_recent = true
 }
 
 // hasExactFilter reports whether a filter block has one of the names and no wildcard in its values.

@@ -9,16 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// meetsAllConditions returns how certain it is that the resource meets all conditions for an effect
+// MeetsAll returns how certain it is that a resource meets all conditions for an effect
 // such as a rollout. Each Need demands one thing: a provider version, the presence or absence of a
 // block, a feature flag of the provider, or a value of an argument.
 //
 // For example, an Auto Scaling group rolls only if it has an instance_refresh block. As No < Maybe < Yes,
 // min combines certainties as "and", and max as "or".
-func (n *Node) meetsAllConditions(needs []provider.Need) Certainty {
+func MeetsAll(needs []provider.Need, meets func(provider.Need) Certainty) Certainty {
 	out := Yes
 	for _, need := range needs {
-		met := n.Meets(need)
+		met := meets(need)
 		effectMayOccurAnyway := need.Unknown
 		if met == No && effectMayOccurAnyway {
 			met = Maybe

@@ -81,7 +81,7 @@ func (n *Node) loadArguments() {
 	n.argumentsLoaded = true
 	n.loadingArguments = true
 	r := n.resource
-	n.writtenArgs = n.instance.evalBody(n.iteratorEnv(), r.Block.Body, n.address, metaArguments)
+	n.writtenArgs = n.instance.evalBody(n.iteratorEnv(), r.Block.Body, n.address, module.MetaArguments)
 	n.effectiveArgs = n.writtenArgs
 	if r.Lifecycle.IgnoreAll {
 		n.effectiveArgs = untainted

@@ -23,7 +23,7 @@ func (n *Node) keepsMembers(rollout provider.Effect, bit inputSet) Certainty {
 	if changesOtherArguments != No {
 		return No
 	}
-	return n.meetsAllConditions(rollout.Spares.Needs)
+	return MeetsAll(rollout.Spares.Needs, n.Meets)
 }
 
 // updatesLive returns how certain it is that members adopt a change of the input without even a
@@ -36,7 +36,7 @@ func (n *Node) updatesLive(rollout provider.Effect, bit inputSet) Certainty {
 	if len(templates) == 0 {
 		return No
 	}
-	out := n.meetsAllConditions(rollout.Spares.Live)
+	out := MeetsAll(rollout.Spares.Live, n.Meets)
 	if !complete {
 		out = min(out, Maybe)
 	}

@@ -3,6 +3,7 @@ package manifest
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ambiguousScalars reports string fields whose unquoted value YAML reads as another type, such as a
@@ -16,8 +17,8 @@ func (in *Input) ambiguousScalars() model.Result {
 		ids := append([]model.Value{g.spec.Get("providerID")}, g.spec.Get("providerIDList").Items()...)
 		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(g.object, withoutUnset(ids)...)...)
 	}
-	for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachineHealthCheck") {
-		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(o, withoutUnset(mapValues(o.Get("spec", "selector", "matchLabels")))...)...)
+	for _, o := range in.New.ListUnambiguous(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineHealthCheck"}) {
+		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(o, withoutUnset(o.Get("spec", "selector", "matchLabels").Children())...)...)
 	}
 	return out
 }
@@ -25,25 +26,11 @@ func (in *Input) ambiguousScalars() model.Result {
 // stringFields returns the values of a pool that its API type declares as strings.
 func (p *pool) stringFields() []model.Value {
 	out := []model.Value{p.template.Get("version"), p.template.Get("bootstrap", "dataSecretName")}
-	out = append(out, mapValues(p.annotations[0])...)
-	out = append(out, mapValues(p.labels)...)
+	out = append(out, p.annotations[0].Children()...)
+	out = append(out, p.labels.Children()...)
 	return append(out, p.failureDomains.Items()...)
 }
 
-func mapValues(v model.Value) []model.Value {
-	var out []model.Value
-	for _, child := range v.Fields() {
-		out = append(out, child)
-	}
-	return out
-}
-
-func withoutUnset(list []model.Value) []model.Value {
-	out := list[:0]
-	for _, v := range list {
-		if v.Exists() {
-			out = append(out, v)
-		}
-	}
-	return out
+func withoutUnset(values []model.Value) []model.Value {
+	return lists.Filter(values, model.Value.Exists)
 }

@@ -5,11 +5,8 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-const managedByAnnotation = poolspec.ReplicasManagedBy
 
 // autoscaling is what the provider reads from a pool's annotations
 // (CAPTF MachinePool role, "autoscaling (input)").

@@ -63,7 +63,7 @@ func checkOwnDriftInterval(g *scalingGroup, interval model.Value, out *model.Sin
 func (in *Input) clustersWithZeroDriftInterval() map[nameKey]*model.Object {
 	found, seen := map[nameKey]*model.Object{}, map[nameKey]bool{}
 	for _, snapshot := range []*model.Snapshot{in.New, in.Base} {
-		for _, o := range listUnambiguous(snapshot, wellknown.InfrastructureGroup, "TerraformCluster") {
+		for _, o := range snapshot.ListUnambiguous(model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: "TerraformCluster"}) {
 			key := nameKey{o.Namespace, o.Name}
 			if label, ok := o.Label(wellknown.ClusterNameLabel); ok {
 				key.name = label

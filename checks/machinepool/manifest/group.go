@@ -18,10 +18,10 @@ type scalingGroup struct {
 
 func scalingGroups(s *model.Snapshot) []*scalingGroup {
 	var out []*scalingGroup
-	for _, o := range listUnambiguous(s, wellknown.InfrastructureGroup, terraformPool) {
+	for _, o := range s.ListUnambiguous(model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: terraformPool}) {
 		out = append(out, &scalingGroup{object: o, spec: o.Get("spec")})
 	}
-	for _, o := range listUnambiguous(s, wellknown.InfrastructureGroup, terraformTemplate) {
+	for _, o := range s.ListUnambiguous(model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: terraformTemplate}) {
 		out = append(out, &scalingGroup{object: o, spec: o.Get("spec", "template", "spec")})
 	}
 	return out

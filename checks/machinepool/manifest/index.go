@@ -37,16 +37,16 @@ func (in *Input) indexed() *index {
 	in.once.Do(func() {
 		idx := &in.index
 		idx.owners = map[nameKey]*pool{}
-		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachinePool") {
+		for _, o := range in.New.ListUnambiguous(model.MachinePoolKind) {
 			idx.addMachinePool(newMachinePool(o))
 		}
-		for _, o := range listUnambiguous(in.Base, wellknown.ClusterAPIGroup, "MachinePool") {
+		for _, o := range in.Base.ListUnambiguous(model.MachinePoolKind) {
 			idx.recordOwner(newMachinePool(o))
 		}
-		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "ClusterClass") {
+		for _, o := range in.New.ListUnambiguous(model.ClusterClassKind) {
 			idx.pools = append(idx.pools, classPools(o)...)
 		}
-		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "Cluster") {
+		for _, o := range in.New.ListUnambiguous(model.ClusterKind) {
 			idx.pools = append(idx.pools, topologyPools(o, in)...)
 		}
 		idx.groups = scalingGroups(in.New)
@@ -72,28 +72,10 @@ func (idx *index) recordOwner(p *pool) {
 	}
 }
 
-// listUnambiguous returns the objects of a kind, except those with a duplicate YAML key, whose meaning
-// is uncertain.
-func listUnambiguous(s *model.Snapshot, apiGroup, kind string) []*model.Object {
-	if s == nil {
-		return nil
-	}
-	var out []*model.Object
-	for _, o := range s.List(model.GroupKind{Group: apiGroup, Kind: kind}, "") {
-		if len(o.Duplicates) == 0 {
-			out = append(out, o)
-		}
-	}
-	return out
-}
-
 // baseObject returns an object as it was before the change, or nil if it is new or ambiguous there.
 func (in *Input) baseObject(o *model.Object) *model.Object {
-	if in.Base == nil {
-		return nil
-	}
-	old, ok := in.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	if !ok || len(old.Duplicates) > 0 {
+	old := in.Base.Find(o.Reference())
+	if old == nil || len(old.Duplicates) > 0 {
 		return nil
 	}
 	return old

@@ -23,7 +23,7 @@ func mhcSelectsPool() model.Rule[*Input] {
 }
 
 func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
-	for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachineHealthCheck") {
+	for _, o := range in.New.ListUnambiguous(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineHealthCheck"}) {
 		at := poolLabelRequirement(o.Get("spec", "selector"))
 		if !at.Present() {
 			continue

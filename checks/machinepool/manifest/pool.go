@@ -1,11 +1,11 @@
 package manifest
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // pool is a machine pool wherever it is declared: a MachinePool, an entry of a
@@ -92,14 +92,9 @@ func classOf(cluster *model.Object, in *Input) *model.Object {
 	if cluster.Version() == "v1beta1" {
 		name, namespace = topology.Get("class").Text(), topology.Get("classNamespace").Text()
 	}
-	if namespace == "" {
-		namespace = cluster.Namespace
-	}
+	namespace = cmp.Or(namespace, cluster.Namespace)
 	for _, snapshot := range []*model.Snapshot{in.New, in.Base} {
-		if snapshot == nil {
-			continue
-		}
-		if o, ok := snapshot.Get(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
+		if o := snapshot.Find(model.Reference{GroupKind: model.ClusterClassKind, Namespace: namespace, Name: name}); o != nil && len(o.Duplicates) == 0 {
 			return o
 		}
 	}

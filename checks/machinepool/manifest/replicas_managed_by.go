@@ -1,6 +1,9 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
 
 func replicasManagedBy() model.Rule[*Input] {
 	return model.Rule[*Input]{
@@ -21,16 +24,16 @@ func replicasManagedBy() model.Rule[*Input] {
 }
 
 func checkReplicasManagedBy(p *pool, out *model.Sink) {
-	claim := p.annotation(managedByAnnotation)
+	claim := p.annotation(poolspec.ReplicasManagedBy)
 	if p.declaredIn == inClass || p.usesOtherProvider() || !claim.Present() || !p.autoscaling().enabled {
 		return
 	}
 	if claim.Text() == "false" || claim.Text() == "captf" {
 		return
 	}
-	f := p.newFinding(p.annotationLocation(managedByAnnotation), "the annotation %s is %q, so the Cluster API Terraform provider leaves spec.replicas to another controller. "+
+	f := p.newFinding(p.annotationLocation(poolspec.ReplicasManagedBy), "the annotation %s is %q, so the Cluster API Terraform provider leaves spec.replicas to another controller. "+
 		"spec.replicas can then differ from the number of instances that the cloud's autoscaler runs",
-		managedByAnnotation, claim.Text())
+		poolspec.ReplicasManagedBy, claim.Text())
 	f.Fix = &model.Fix{Description: "if no other autoscaler manages the pool, remove the annotation, so that the provider keeps spec.replicas equal to the size of the scaling group"}
 	out.Report(f)
 }

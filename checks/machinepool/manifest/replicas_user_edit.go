@@ -1,6 +1,8 @@
 package manifest
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -36,15 +38,8 @@ func checkReplicasUserEdit(in *Input, out *model.Sink) {
 			continue
 		}
 		out.Report(p.newFinding(p.replicas, "spec.replicas changes from %s to %s, but the edit does not scale the pool while autoscaling is on. "+
-			"The Cluster API Terraform provider overwrites the field with the size of the cloud's scaling group", orUnset(before), p.replicas.Text()))
+			"The Cluster API Terraform provider overwrites the field with the size of the cloud's scaling group", cmp.Or(before, "unset"), p.replicas.Text()))
 	}
-}
-
-func orUnset(text string) string {
-	if text == "" {
-		return "unset"
-	}
-	return text
 }
 
 const replicasUserEditExample = autoscaledExample + `spec:

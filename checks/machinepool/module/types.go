@@ -10,6 +10,9 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
+// MetaArguments are handled by Terraform itself, not by the provider.
+var MetaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
+
 // Module is one module directory as a runtime reads it, override files merged.
 // It is immutable once loaded, shared by every call of the same directory, and
 // must not be copied.

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	tfjson "github.com/hashicorp/terraform-json"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // plannedValue is a value in a JSON plan. unknown and sensitive mirror the structure of known, and hold
@@ -106,12 +108,7 @@ func equivalent(a, b plannedValue) bool {
 
 func isZero(v plannedValue) bool {
 	text, _ := json.Marshal(v.known)
-	return slices.Contains([]string{"null", `""`, "[]", "{}", "false", "0"}, string(text)) && !strings.Contains(toJSON(v.unknown), "true")
-}
-
-func toJSON(v any) string {
-	text, _ := json.Marshal(v)
-	return string(text)
+	return slices.Contains([]string{"null", `""`, "[]", "{}", "false", "0"}, string(text)) && !strings.Contains(model.PlainJSON(v.unknown), "true")
 }
 
 func childKeys(a, b plannedValue) []any {

@@ -74,16 +74,7 @@ func (e *evaluation) changesAnyArgument(r *Resource, arguments []string) flow.Ce
 
 // meetsAllConditions returns how certain it is that r meets all the conditions of an effect.
 func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, providerFacts *provider.File) flow.Certainty {
-	out := flow.Yes
-	for _, need := range needs {
-		c := e.meetsCondition(r, need, providerFacts)
-		mayRollWithoutIt := need.Unknown
-		if c == flow.No && mayRollWithoutIt {
-			c = flow.Maybe
-		}
-		out = min(out, c)
-	}
-	return out
+	return flow.MeetsAll(needs, func(need provider.Need) flow.Certainty { return e.meetsCondition(r, need, providerFacts) })
 }
 
 // meetsCondition checks one of five kinds of condition: a range of major versions of the provider, a

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // compareVariables fails if both plans have the same bootstrap data, and adds a note if more than one
@@ -15,7 +16,7 @@ func (e *evaluation) compareVariables() error {
 	first, second := e.Plans[0].variables, e.Plans[1].variables
 	var differ []string
 	for _, name := range slices.Sorted(maps.Keys(second)) {
-		if first[name] == nil || second[name] == nil || toJSON(first[name].Value) != toJSON(second[name].Value) {
+		if first[name] == nil || second[name] == nil || model.PlainJSON(first[name].Value) != model.PlainJSON(second[name].Value) {
 			differ = append(differ, name)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // elements returns the expressions that an element of the collection a may be, without evaluating it:
@@ -20,11 +21,7 @@ func (w *walker) elements(a Alternative) []Alternative {
 		return a.asUnknown()
 	}
 	defer w.leave()
-	var out []Alternative
-	for _, c := range w.expand(a) {
-		out = append(out, w.elementsOf(c)...)
-	}
-	return out
+	return lists.FlatMap(w.expand(a), w.elementsOf)
 }
 
 // elementsOf is like elements, after expand has followed references and split conditionals into their
@@ -96,11 +93,7 @@ func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {
 }
 
 func (w *walker) expandAll(a Alternative, list []hclsyntax.Expression) []Alternative {
-	var out []Alternative
-	for _, e := range list {
-		out = append(out, w.expand(a.At(e))...)
-	}
-	return out
+	return lists.FlatMap(list, func(e hclsyntax.Expression) []Alternative { return w.expand(a.At(e)) })
 }
 
 // flattenOnce replaces each alternative that is a list by its elements.

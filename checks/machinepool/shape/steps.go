@@ -9,6 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // applyTraversal applies steps such as [1] and .a to a value without evaluating it. The value and the
@@ -24,11 +25,7 @@ func (w *walker) applyTraversal(list []Alternative, t hcl.Traversal) []Alternati
 }
 
 func (w *walker) applyStepToAll(list []Alternative, s hcl.Traverser) []Alternative {
-	var out []Alternative
-	for _, a := range list {
-		out = append(out, w.applyStep(a, s)...)
-	}
-	return out
+	return lists.FlatMap(list, func(a Alternative) []Alternative { return w.applyStep(a, s) })
 }
 
 // applyStep returns the alternatives for one attribute or index of a. If it cannot look into the

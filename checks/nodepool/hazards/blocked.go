@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -53,10 +54,5 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 // faultAwaitingUpgrade finds the refusal of a release that the control plane is being upgraded to.
 func faultAwaitingUpgrade(p *nodepool.Pool) (health.Fault, bool) {
-	for _, f := range p.Health().Faults {
-		if f.AwaitedUpgrade != nil {
-			return f, true
-		}
-	}
-	return health.Fault{}, false
+	return lists.Find(p.Health().Faults, func(f health.Fault) bool { return f.AwaitedUpgrade != nil })
 }

@@ -13,11 +13,7 @@ import (
 // newFinding returns a finding about the pool, positioned at a value in one of its objects. It names
 // the field only if that object is the NodePool.
 func newFinding(p *nodepool.Pool, o *model.Object, at model.Value, message string) model.Finding {
-	f := model.Finding{Object: p.Object.Ref(), Message: message, Position: o.At(at)}
-	if o == p.Object {
-		f.Field = at.Path()
-	}
-	return f
+	return p.FindingAt(o, at, "", message)
 }
 
 func secretFinding(p *nodepool.Pool, s *nodepool.Secret, at model.Value, message string) model.Finding {

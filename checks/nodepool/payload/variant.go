@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Variants lists the ways in which the HyperShift operator may have computed the hash in the name of a
@@ -135,11 +137,7 @@ func cloneWithNote(notes []string, note string) []string {
 // Fit returns the first variant that reproduces full, the hash in a Secret's name. config is the hash of the
 // MachineConfig text alone. An FNV hash can be continued with more text, so the text itself is not needed.
 func Fit(full, config Hash, variants []Variant) (Variant, bool) {
-	i := slices.IndexFunc(variants, func(v Variant) bool { return v.Suffix.Full(config) == full })
-	if i < 0 {
-		return Variant{}, false
-	}
-	return variants[i], true
+	return lists.Find(variants, func(v Variant) bool { return v.Suffix.Full(config) == full })
 }
 
 // FormulaOnly reports whether a hash changed only because an operator upgrade changed the formula, and

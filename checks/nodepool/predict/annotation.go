@@ -94,7 +94,7 @@ func canonicalJSONPatch(v model.Value) string {
 	if len(operations) == 0 {
 		return ""
 	}
-	return canonicalJSON(operations)
+	return model.PlainJSON(operations)
 }
 
 // controlPlaneOnlyAnnotations affect only the control plane of a HostedCluster and pods in the cluster.

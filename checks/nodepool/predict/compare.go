@@ -25,15 +25,7 @@ func equalValues(a, b model.Value) bool {
 	return false
 }
 
-func sortedKeyUnion(a, b model.Value) []string {
-	var out []string
-	for _, v := range []model.Value{a, b} {
-		for key := range v.Fields() {
-			out = append(out, key)
-		}
-	}
-	return lists.SortedUnique(out)
-}
+func sortedKeyUnion(a, b model.Value) []string { return lists.SortedUnique(model.Keys(a, b)) }
 
 // fieldEdit is a field that differs between the base and the manifests.
 type fieldEdit struct {

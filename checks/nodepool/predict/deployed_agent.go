@@ -28,7 +28,7 @@ func (p *pool) deployedAgentTemplateNameMatches(o *model.Object) bool {
 			return false
 		}
 
-		decoder := json.NewDecoder(strings.NewReader(canonicalJSON(plain)))
+		decoder := json.NewDecoder(strings.NewReader(model.PlainJSON(plain)))
 		decoder.DisallowUnknownFields()
 		if decoder.Decode(&spec) != nil {
 			return false

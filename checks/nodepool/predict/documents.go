@@ -2,7 +2,6 @@ package predict
 
 import (
 	"bufio"
-	"encoding/json"
 	"errors"
 	"io"
 	"maps"
@@ -87,11 +86,5 @@ func (d document) hashedText() string {
 		emptyMap := isMap && len(fields) == 0
 		return v == nil || emptyMap
 	})
-	return canonicalJSON(d.data)
-}
-
-// canonicalJSON encodes data that was decoded from JSON, which cannot fail, with sorted keys.
-func canonicalJSON(data any) string {
-	text, _ := json.Marshal(data)
-	return string(text)
+	return model.PlainJSON(d.data)
 }

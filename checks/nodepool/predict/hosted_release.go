@@ -20,7 +20,7 @@ type releaseChange struct {
 // releaseChanges lists the HostedClusters whose release changes, with or without pools.
 func (in *Input) releaseChanges() []releaseChange {
 	var out []releaseChange
-	for _, o := range listObjects(in.New, nodepool.HostedClusterKind) {
+	for _, o := range in.New.ListUnambiguous(nodepool.HostedClusterKind) {
 		c := cluster{after: o, before: getObject(in.Base, nodepool.HostedClusterKind, o.Namespace, o.Name)}
 		if !c.changesRelease() {
 			continue

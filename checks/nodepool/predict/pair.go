@@ -15,7 +15,7 @@ import (
 // run concurrently.
 func (in *Input) affectedPools() []*pool {
 	in.once.Do(func() {
-		if len(listObjects(in.New, nodepool.NodePoolKind))+len(listObjects(in.Base, nodepool.NodePoolKind)) > 0 {
+		if len(in.New.ListUnambiguous(model.NodePoolKind))+len(in.Base.ListUnambiguous(model.NodePoolKind)) > 0 {
 			in.pools = newPoolPairer(in).readPools()
 		}
 	})
@@ -52,7 +52,7 @@ func newPoolPairer(in *Input) *poolPairer {
 	for _, f := range slices.Backward(in.Rejected) { // backwards, so that the first reason stays
 		r.rejected[f.Object.Reference()] = strings.TrimPrefix(f.Field+": "+f.Message, ": ")
 	}
-	for _, o := range listObjects(in.Base, nodepool.NodePoolKind) {
+	for _, o := range in.Base.ListUnambiguous(model.NodePoolKind) {
 		r.clustersWithBasePools[namespacedName{o.Namespace, clusterName(o)}] = true
 	}
 	if in.Base != nil {
@@ -68,9 +68,9 @@ func newPoolPairer(in *Input) *poolPairer {
 // readPools returns the NodePools of the manifests, and those of the base that the manifests affect,
 // for example through a ConfigMap.
 func (r *poolPairer) readPools() []*pool {
-	pools := lists.Map(listObjects(r.snapshots.manifests, nodepool.NodePoolKind), r.readPool)
-	for _, o := range listObjects(r.snapshots.base, nodepool.NodePoolKind) {
-		_, inManifests := r.snapshots.manifests.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
+	pools := lists.Map(r.snapshots.manifests.ListUnambiguous(model.NodePoolKind), r.readPool)
+	for _, o := range r.snapshots.base.ListUnambiguous(model.NodePoolKind) {
+		_, inManifests := r.snapshots.manifests.Get(model.NodePoolKind, o.Namespace, o.Name)
 		if !inManifests && r.isAffectedByManifests(o) {
 			pools = append(pools, r.readPool(o))
 		}
@@ -89,7 +89,7 @@ func (r *poolPairer) readPool(o *model.Object) *pool {
 	wanted := cmp.Or(r.manifestPools[key], existing)
 	p := &pool{
 		after:           o,
-		before:          getObject(r.snapshots.base, nodepool.NodePoolKind, o.Namespace, o.Name),
+		before:          getObject(r.snapshots.base, model.NodePoolKind, o.Namespace, o.Name),
 		basePool:        existing,
 		cluster:         r.clusterOf(o),
 		snapshots:       r.snapshots,
@@ -130,7 +130,7 @@ func poolsByName(s *model.Snapshot, params nodepool.Parameters) map[namespacedNa
 // prefers the base's HostedCluster, because a manifest has no version history.
 func (r *poolPairer) manifestPoolsOverBase() *model.Snapshot {
 	b := model.NewBuilder() // of two copies, it keeps the first, unless the other has a newer resourceVersion
-	for _, o := range listObjects(r.snapshots.manifests, nodepool.NodePoolKind) {
+	for _, o := range r.snapshots.manifests.ListUnambiguous(model.NodePoolKind) {
 		b.Add(o)
 	}
 
@@ -139,7 +139,7 @@ func (r *poolPairer) manifestPoolsOverBase() *model.Snapshot {
 			continue
 		}
 		for _, o := range snapshot.All() {
-			if nodepool.Relevant(o.GroupKind()) && o.GroupKind() != nodepool.NodePoolKind {
+			if nodepool.Relevant(o.GroupKind()) && o.GroupKind() != model.NodePoolKind {
 				b.Add(o)
 			}
 		}
@@ -154,5 +154,5 @@ func (r *poolPairer) knowsAllPools(o *model.Object) bool {
 	}
 	// A base with one pool of a HostedCluster is taken to have all of them.
 	hasSiblings := r.clustersWithBasePools[namespacedName{o.Namespace, clusterName(o)}]
-	return hasSiblings || r.snapshots.base.Complete(nodepool.NodePoolKind, o.Namespace)
+	return hasSiblings || r.snapshots.base.Complete(model.NodePoolKind, o.Namespace)
 }

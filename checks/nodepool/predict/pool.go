@@ -1,6 +1,7 @@
 package predict
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -49,10 +50,7 @@ type pool struct {
 
 // readCompletedVersion reads status.version or, if the base has no status, assumes the base's release.
 func (p *pool) readCompletedVersion() {
-	o := p.before
-	if o == nil {
-		o = p.after
-	}
+	o := cmp.Or(p.before, p.after)
 	if !o.Rendered() { // it comes from an API server, so it has a status
 		p.completedVersion = nodepool.Version(o.Get("status", "version").Text())
 	} else if p.before != nil {

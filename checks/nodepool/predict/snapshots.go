@@ -1,8 +1,6 @@
 package predict
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -24,11 +22,4 @@ func getObject(s *model.Snapshot, gk model.GroupKind, namespace, name string) *m
 		return nil
 	}
 	return o
-}
-
-func listObjects(s *model.Snapshot, gk model.GroupKind) []*model.Object {
-	if s == nil {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(s.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }

@@ -78,7 +78,7 @@ func (r *poolPairer) deployedSSHKey(hc *model.Object) string {
 	var passwd struct {
 		Users []struct{ SSHAuthorizedKeys []string }
 	}
-	text := canonicalJSON(docs[0].section("spec", "config", "passwd"))
+	text := model.PlainJSON(docs[0].section("spec", "config", "passwd"))
 	if json.Unmarshal([]byte(text), &passwd) != nil || len(passwd.Users) != 1 {
 		return ""
 	}

@@ -103,12 +103,9 @@ func (s templateSettings) differFrom(other templateSettings) nodepool.Answer {
 	return out
 }
 
+// isAtOrBelow does not take an empty parent for the whole object, because a path may be a key that the user wrote.
 func isAtOrBelow(path, parent string) bool {
-	rest, ok := strings.CutPrefix(path, parent)
-	if !ok || rest == "" {
-		return ok
-	}
-	return rest[0] == '.' || rest[0] == '['
+	return path == parent || parent != "" && model.IsAtOrBelow(path, parent)
 }
 
 // hashedSettings returns the settings that determine the hash of the machine template: the platform's

@@ -58,7 +58,7 @@ func (p *pool) replacesMachines() bool {
 // spec.release, roll every pool. Those of spec.platform count if they change the hash of the machine template.
 func (p *pool) poolFieldTriggers() []string {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
-	general := strings.Join(append(fields, p.annotationTriggers(nodepool.NodePoolKind)...), ", ")
+	general := strings.Join(append(fields, p.annotationTriggers(model.NodePoolKind)...), ", ")
 	if !p.replacesMachines() {
 		return []string{general}
 	}

@@ -44,7 +44,7 @@ stringData: {id_rsa.pub: first}
 func triggersOf(t *testing.T, text string) (string, []model.Reference) {
 	t.Helper()
 	s := snapshot(t, "in.yaml", []byte(text))
-	changes, objects := Triggers(getObject(s, nodepool.NodePoolKind, "clusters", "workers"), getObject(s, nodepool.HostedClusterKind, "clusters", "demo"))
+	changes, objects := Triggers(getObject(s, model.NodePoolKind, "clusters", "workers"), getObject(s, nodepool.HostedClusterKind, "clusters", "demo"))
 	return strings.Join(changes, "\n"), objects
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -52,8 +53,8 @@ func readTuning(s poolState) tuning {
 		switch d.kind() {
 		case "PerformanceProfile":
 			delete(spec, "machineConfigPoolSelector")
-			t.bootSettings = append(t.bootSettings, d.text("metadata", "name")+canonicalJSON(spec))
-			t.selectionRules = append(t.selectionRules, canonicalJSON(d.section("metadata", "annotations")))
+			t.bootSettings = append(t.bootSettings, d.text("metadata", "name")+model.PlainJSON(spec))
+			t.selectionRules = append(t.selectionRules, model.PlainJSON(d.section("metadata", "annotations")))
 		case "Tuned":
 			for _, profile := range listEntries(spec["profile"]) {
 				definedProfiles = append(definedProfiles, profile.text("name"))
@@ -61,7 +62,7 @@ func readTuning(s poolState) tuning {
 			}
 			for _, r := range listEntries(spec["recommend"]) {
 				usedProfiles = append(usedProfiles, r.text("profile"))
-				t.selectionRules = append(t.selectionRules, canonicalJSON(r.data))
+				t.selectionRules = append(t.selectionRules, model.PlainJSON(r.data))
 			}
 		default:
 			t.selectionRules = append(t.selectionRules, d.raw) // any edit of it may matter
@@ -89,11 +90,11 @@ func (t *tuning) readProfile(name, text string) (includes []string) {
 	for section, lines := range sections {
 		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
 			t.bootSettings = append(t.bootSettings, strings.Join(lines, "\n"))
-			t.selectionRules = append(t.selectionRules, name+canonicalJSON(lines)) // arguments may move to another profile
+			t.selectionRules = append(t.selectionRules, name+model.PlainJSON(lines)) // arguments may move to another profile
 		}
 	}
 
-	t.selectionRules = append(t.selectionRules, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
+	t.selectionRules = append(t.selectionRules, name+model.PlainJSON(includes)+model.PlainJSON(sections["variables"]))
 	return includes
 }
 

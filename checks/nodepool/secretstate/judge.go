@@ -202,10 +202,7 @@ func isBlocked(p *nodepool.Pool) bool {
 // isNewerThanPool reports whether the payload's Secrets were created after everything that the pool
 // records. The pool's objects may then have been saved before a rollout to that payload began.
 func isNewerThanPool(p *nodepool.Pool, hash string) bool {
-	var recorded []time.Time
-	for _, c := range p.Conditions {
-		recorded = append(recorded, c.Changed)
-	}
+	recorded := lists.Map(p.Conditions, func(c nodepool.Condition) time.Time { return c.Changed })
 	for _, s := range p.Secrets {
 		if p.Hashes.Deployed.Is(s.Hash) {
 			recorded = append(recorded, s.Created)

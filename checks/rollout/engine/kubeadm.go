@@ -212,8 +212,6 @@ func (m *member) fillMissing(before *controlplanev1.KubeadmControlPlane) error {
 		m.config = simulated.config
 		m.machine.Spec.Bootstrap.ConfigRef = simulated.machine.Spec.Bootstrap.ConfigRef
 	}
-	if m.infra == nil {
-		m.infra = simulated.infra
-	}
+	m.infra = cmp.Or(m.infra, simulated.infra)
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment/mdutil"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
@@ -96,10 +97,7 @@ func decodeMachineSets(list []Object) ([]*clusterv1.MachineSet, error) {
 }
 
 func replicasOf(set *clusterv1.MachineSet) int {
-	if set.Spec.Replicas == nil {
-		return 1
-	}
-	return int(*set.Spec.Replicas)
+	return int(ptr.Deref(set.Spec.Replicas, 1))
 }
 
 // Strands reports whether the new selector no longer matches the existing machines, which keep their

@@ -79,13 +79,5 @@ func poolIn(s *model.Snapshot, r rollout.Rollout) *model.Object {
 }
 
 func (in *Input) clusterObject(r rollout.Rollout) *model.Object {
-	for _, s := range []*model.Snapshot{in.New, in.Base} {
-		if s == nil {
-			continue
-		}
-		if c, ok := s.Get(model.ClusterKind, r.Namespace, r.Cluster); ok {
-			return c
-		}
-	}
-	return nil
+	return model.FindIn(model.Reference{GroupKind: model.ClusterKind, Namespace: r.Namespace, Name: r.Cluster}, in.New, in.Base)
 }

@@ -41,17 +41,10 @@ func (s Step) MarshalJSON() ([]byte, error) {
 	}
 	out := step{Target: s.Target, To: s.To, Create: s.Create, Parallel: s.Parallel}
 	if s.Target != ControlPlane {
-		mds, mps := emptyIfNil(s.MachineDeployments), emptyIfNil(s.MachinePools)
+		mds, mps := lists.NonNil(s.MachineDeployments), lists.NonNil(s.MachinePools)
 		out.MachineDeployments, out.MachinePools = &mds, &mps
 	}
 	return json.Marshal(out)
-}
-
-func emptyIfNil(batches [][]string) [][]string {
-	if batches == nil {
-		return [][]string{}
-	}
-	return batches
 }
 
 // String is the step on one line for people, for example

@@ -57,11 +57,11 @@ func TestIntegrationGitLabFork(t *testing.T) {
 }
 
 func TestIntegrationGitLabIgnoresForeignVariables(t *testing.T) {
+	j := newJob(t, release(t))
 	var file map[string]gitlabJob
-	require.NoError(t, yaml.Unmarshal([]byte(ci.GitLabJob("clusters")), &file))
+	require.NoError(t, yaml.Unmarshal([]byte(j.gitlabJobOfInit()), &file))
 	require.Equal(t, load[map[string]gitlabJob](t, "gitops/ci/gitlab.yml")[".rollout-pin"], file[".rollout-pin"])
 
-	j := newJob(t, release(t))
 	j.edit("failureDomain: a", "failureDomain: b")
 	variables := values{"ROLLOUT_PIN_RELEASE_URL": j.releaseURL, "VERSION": "2024.1", "SHA256": "0", "BASE": "alpine", "ARGS": "--verbose", "MANIFESTS": "k8s"}
 	maps.Copy(variables, file["rollout-pin"].Variables)

@@ -66,6 +66,14 @@ func (j *job) loginOfManual(firstLine, indent string) string {
 	return indent + strings.ReplaceAll(block, "\n", "\n"+indent) + "\n"
 }
 
+// gitlabJobOfInit returns the job that init writes, and leaves the work tree as it was.
+func (j *job) gitlabJobOfInit() string {
+	j.t.Helper()
+	j.must("ROLLOUT_PIN_RELEASE_URL=" + j.releaseURL + ` bash "$ROOT/gitops/ci/install.sh" "$HOME/bin"`)
+	j.must(`"$HOME/bin/kubectl-rollout_pin" init --write --ci gitlab --plugin-repository https://github.com/example/plugin --plugin-version v1.0.0`)
+	return j.must("cat .gitlab/rollout-pin.yml; git clean -fdq")
+}
+
 func saveJob(t *testing.T, text string) (file string) {
 	t.Helper()
 	file = filepath.Join(t.TempDir(), "job.yml")
@@ -104,7 +112,7 @@ func TestIntegrationGitLabLogin(t *testing.T) {
 		"ROLLOUT_PIN_RELEASE_URL": j.releaseURL, "CI_JOB_TOKEN": loginToken, "CI_REGISTRY": host,
 		"CI_SERVER_URL": "http://" + host, "CI_SERVER_PROTOCOL": "http", "CI_SERVER_FQDN": host,
 	}
-	withoutLogin := ci.GitLabJob("clusters")
+	withoutLogin := j.gitlabJobOfInit()
 
 	out, err := j.runner().GitLab(t, saveJob(t, withoutLogin), variables)
 	require.Error(t, err, out)

@@ -1,6 +1,7 @@
 package pool
 
 import (
+	"cmp"
 	"maps"
 
 	"k8s.io/utils/ptr"
@@ -35,10 +36,7 @@ func Diff(before, now []Status) []Change {
 
 // Latest returns the current status, or the last one of a deleted pool.
 func (c Change) Latest() *Status {
-	if c.Now == nil {
-		return c.Before
-	}
-	return c.Now
+	return cmp.Or(c.Now, c.Before)
 }
 
 // Progressed reports whether the pool was created or deleted, or its health, counts, cause or target changed.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MaxCount caps a number of addresses, since an IPv6 pool can exceed an int.
@@ -191,9 +192,5 @@ func asString(v any) string {
 
 func asStrings(v any) []string {
 	items, _ := v.([]any)
-	var out []string
-	for _, item := range items {
-		out = append(out, asString(item))
-	}
-	return out
+	return lists.Map(items, asString)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ReconcileStoppingTypes lists the NodePool conditions at which HyperShift's operator ends its
@@ -78,12 +79,7 @@ var HostedComponents = []string{"capi-provider", "cluster-api", "ignition-server
 // HostedClusterFailures returns the conditions of a HostedCluster that can keep machines from joining,
 // the earliest prerequisite first.
 func HostedClusterFailures(all List) List {
-	var failures List
-	for _, c := range all {
-		if c.affectsMachines() {
-			failures = append(failures, c)
-		}
-	}
+	failures := lists.Filter(all, Condition.affectsMachines)
 
 	slices.SortStableFunc(failures, func(a, b Condition) int { return a.hostedClusterRank() - b.hostedClusterRank() })
 	return failures

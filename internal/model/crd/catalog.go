@@ -11,9 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// Kind is the kind of CRDs.
-var Kind = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
-
 // AffectsMachines reports whether objects of the kind can decide what happens to machines.
 func AffectsMachines(gk model.GroupKind) bool {
 	if gk.Group == wellknown.HyperShiftGroup {

@@ -201,5 +201,5 @@ func (s *Schema) UnknownFields(o *model.Object) []string {
 	}
 	data, _ := Unstructured(o)
 	paths := pruning.PruneWithOptions(data, s.fullSchema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
-	return lists.FilterMap(paths, func(path string) (string, bool) { return ToValuePath(o, path), IsAtOrBelow(path, "spec") })
+	return lists.FilterMap(paths, func(path string) (string, bool) { return ToValuePath(o, path), model.IsAtOrBelow(path, "spec") })
 }

@@ -39,7 +39,7 @@ func firstSegment(v model.Value, path string) (segment string, child model.Value
 	}
 	for key, field := range v.Fields() {
 		for _, form := range []string{key, "[" + key + "]"} {
-			if len(form) > len(segment) && IsAtOrBelow(path, form) {
+			if len(form) > len(segment) && model.IsAtOrBelow(path, form) {
 				segment, child = form, field
 			}
 		}

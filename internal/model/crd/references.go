@@ -63,7 +63,7 @@ func referenceViolations(o *model.Object) []Violation {
 // isAboutUnconvertedReference reports whether referenceViolations already explains a fault of the field.
 func isAboutUnconvertedReference(o *model.Object, path string) bool {
 	return slices.ContainsFunc(unconvertedReferences(o), func(ref string) bool {
-		return path == ref+".apiGroup" || ref == v1beta1ControlPlaneRef && IsAtOrBelow(v1beta2ControlPlaneRef, path)
+		return path == ref+".apiGroup" || ref == v1beta1ControlPlaneRef && model.IsAtOrBelow(v1beta2ControlPlaneRef, path)
 	})
 }
 

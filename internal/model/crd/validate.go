@@ -70,15 +70,9 @@ func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
 
 // hasMoved reports whether an equal mapping lies at or below old, at another path.
 func hasMoved(mapping, old model.Value) bool {
-	if old.IsMap() && old.Path() != mapping.Path() && Equal(old, mapping) {
-		return true
-	}
-	for _, field := range old.Fields() {
-		if hasMoved(mapping, field) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(old.Items(), func(item model.Value) bool { return hasMoved(mapping, item) })
+	return old.Any(func(_ string, v model.Value) bool {
+		return v.IsMap() && v.Path() != mapping.Path() && Equal(v, mapping)
+	})
 }
 
 // introducedViolations validates an update. If the old object has a violation too, then the cluster

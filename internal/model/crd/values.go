@@ -2,7 +2,6 @@ package crd
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -53,21 +52,10 @@ func HasUnknownValue(o *model.Object, path string) bool {
 
 	// Reading the manifest may have replaced such a variable by a made-up name, or dropped its field.
 	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return (p.Use == model.ReplacedByName || p.Use == model.FieldDropped) && IsAtOrBelow(p.Field, path)
+		return (p.Use == model.ReplacedByName || p.Use == model.FieldDropped) && model.IsAtOrBelow(p.Field, path)
 	})
 }
 
-// IsAtOrBelow reports whether path is parent, or a field or list item inside it.
-func IsAtOrBelow(path, parent string) bool {
-	rest, ok := strings.CutPrefix(path, parent)
-	return ok && (parent == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
-}
-
 func anyScalar(v model.Value, match func(string) bool) bool {
-	for _, field := range v.Fields() {
-		if anyScalar(field, match) {
-			return true
-		}
-	}
-	return v.IsScalar() && match(v.Text()) || slices.ContainsFunc(v.Items(), func(item model.Value) bool { return anyScalar(item, match) })
+	return v.Any(func(_ string, field model.Value) bool { return field.IsScalar() && match(field.Text()) })
 }

@@ -83,7 +83,7 @@ func isDefaultedByWebhook(o *model.Object, path string) bool {
 // the mapping has only zero values. An example is rollout: {before: {certificatesExpiryDays: 0}}.
 func isInReplacedMapping(o *model.Object, path string) bool {
 	return slices.ContainsFunc(mutatingWebhooks[o.Kind].filled, func(parent string) bool {
-		return IsAtOrBelow(path, parent) && hasOnlyZeros(o.Follow(parent))
+		return model.IsAtOrBelow(path, parent) && hasOnlyZeros(o.Follow(parent))
 	})
 }
 

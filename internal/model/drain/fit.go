@@ -1,14 +1,15 @@
 package drain
 
 import (
-	"encoding/json"
 	"slices"
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // fitOf returns where an evicted pod could start again, judging by its node selector, node affinity,
@@ -19,7 +20,7 @@ func (f *forecast) fitOf(p *pod) *nodeFit {
 		required.Volumes = append(required.Volumes, volume.NodeAffinity)
 	}
 
-	key := cacheKey(required)
+	key := model.PlainJSON(required)
 	if _, found := f.fitCache[key]; !found {
 		f.fitCache[key] = f.nodes.computeFit(required)
 	}
@@ -66,17 +67,9 @@ func (fit *nodeFit) canEverRunOn(node *simNode) bool {
 	return result == fits || result == temporarilyTainted
 }
 
-func cacheKey[T nodeRequirements | podQuery](value T) string {
-	text, _ := json.Marshal(value) // these are plain data
-	return string(text)
-}
-
 func (nodes *simNodes) computeFit(required nodeRequirements) *nodeFit {
 	affinity := parseNodeSelector(required.Affinity)
-	var volumes []nodeSelector
-	for _, volume := range required.Volumes {
-		volumes = append(volumes, parseNodeSelector(volume))
-	}
+	volumes := lists.Map(required.Volumes, parseNodeSelector)
 
 	fit := &nodeFit{results: make([]fitResult, len(nodes.all))}
 	for i, node := range nodes.all {

@@ -9,15 +9,14 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // podObstacles returns what keeps single pods on the Nodes that a plan drains, whatever number of
 // disruptions their PodDisruptionBudgets allow.
 func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
-	var obstacles []Obstacle
-	for _, p := range selected.awaitedToComplete {
-		obstacles = append(obstacles, awaitedPodObstacle(p))
-	}
+	obstacles := lists.Map(selected.awaitedToComplete, awaitedPodObstacle)
 
 	for _, p := range selected.evicted {
 		if !ignoresBudgets(p) && len(p.Budgets) > 1 {

@@ -12,6 +12,7 @@ import (
 	upstream "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Drainer describes which pods a drain evicts. The zero value is Cluster API without drain rules.
@@ -66,10 +67,7 @@ func selectPods(c *workloadcluster.Cluster, plan *Plan) (selection, *workloadclu
 func MissingInput(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *workloadcluster.UnavailableError {
 	const how = "dump the workload cluster with `" + workloadcluster.DumpCommand + "`"
 
-	var kinds []string
-	for _, kind := range c.MissingKinds(nodes) {
-		kinds = append(kinds, string(kind)+"s")
-	}
+	kinds := lists.Map(c.MissingKinds(nodes), func(kind workloadcluster.Kind) string { return string(kind) + "s" })
 	if len(kinds) > 0 {
 		return &workloadcluster.UnavailableError{Because: "the dump lacks " + enumerate(kinds), How: how}
 	}

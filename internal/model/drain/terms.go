@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -90,7 +91,7 @@ func (t *termResolver) resolveAntiAffinity() map[*pod][]*podGroup {
 // selectedBy returns the pods that a term of p selects. The API server has already merged
 // matchLabelKeys into the selector.
 func (t *termResolver) selectedBy(p *pod, term corev1.PodAffinityTerm) *podGroup {
-	key := cacheKey(podQuery{p.Namespace, term})
+	key := model.PlainJSON(podQuery{p.Namespace, term})
 	if group, found := t.groups[key]; found {
 		return group
 	}

@@ -55,7 +55,7 @@ func NewIndex(objects []Object) Index {
 	}
 	indexAmongSameName := make(map[objectInCluster]int, len(objects))
 	for _, o := range objects {
-		name := withoutAPIVersion(o.Latest().Ref())
+		name := o.Latest().Ref().Key()
 		sameName := x.byName[name]
 		if len(sameName) == 0 {
 			x.names = append(x.names, name)
@@ -71,10 +71,6 @@ func NewIndex(objects []Object) Index {
 		}
 	}
 	return x
-}
-
-func withoutAPIVersion(ref *model.ObjectRef) model.ObjectRef {
-	return model.ObjectRef{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
 // BeforeChange returns an index whose Version is the object before the change. With it, a pull request
@@ -99,7 +95,7 @@ func (x Index) ByName() [][]Object {
 
 // Named returns the objects of a name, one for each management cluster that has it.
 func (x Index) Named(ref *model.ObjectRef) []Object {
-	return lists.Filter(x.byName[withoutAPIVersion(ref)], func(o Object) bool {
+	return lists.Filter(x.byName[ref.Key()], func(o Object) bool {
 		return ref.APIVersion == "" || model.GroupOf(ref.APIVersion) == o.Latest().Group()
 	})
 }

@@ -12,7 +12,7 @@ const KubeadmControlPlane = "control-plane-kubeadm"
 
 // releaseKinds are the kinds whose objects show which release of a provider is installed.
 var releaseKinds = []model.GroupKind{
-	DeploymentKind, clusterctlProviderKind,
+	model.DeploymentKind, model.ClusterctlProviderKind,
 	{Group: operatorGroup, Kind: "BootstrapProvider"},
 	{Group: operatorGroup, Kind: "ControlPlaneProvider"},
 	{Group: operatorGroup, Kind: "InfrastructureProvider"},
@@ -50,7 +50,7 @@ func ReleaseOf(controller string, snapshots ...*model.Snapshot) ProviderRelease 
 func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 	kinds := releaseKinds
 	if controller == HyperShift {
-		kinds = []model.GroupKind{DeploymentKind, JobKind, configMapKind}
+		kinds = []model.GroupKind{model.DeploymentKind, JobKind, configMapKind}
 	}
 
 	for _, kind := range kinds {

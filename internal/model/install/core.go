@@ -12,7 +12,6 @@ const coreName = "cluster-api"
 
 var (
 	coreProviderKind = model.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
-	crdKind          = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 
 	// firstWithPinField is the first release whose API has worker version pins, which give a worker
 	// pool its own Kubernetes version.
@@ -78,7 +77,7 @@ func coreReleases(s *model.Snapshot) []Release {
 	if s == nil {
 		return nil
 	}
-	for _, kind := range []model.GroupKind{DeploymentKind, clusterctlProviderKind, coreProviderKind, turtlesProviderKind, crdKind} {
+	for _, kind := range []model.GroupKind{model.DeploymentKind, model.ClusterctlProviderKind, coreProviderKind, turtlesProviderKind, model.CRDKind} {
 		var out []Release
 		for _, o := range s.List(kind, "") {
 			if r := CoreRelease(o); !r.Version.IsZero() {
@@ -102,14 +101,14 @@ func CoreRelease(o *model.Object) Release {
 }
 
 func coreVersion(o *model.Object) version.Version {
-	if o.GroupKind() == crdKind {
+	if o.GroupKind() == model.CRDKind {
 		return crdVersion(o)
 	}
 	in := Of(o)
 	switch {
 	case in == nil || in.Controller.Name != coreName:
 		return version.Version{}
-	case o.GroupKind() == DeploymentKind:
+	case o.GroupKind() == model.DeploymentKind:
 		return cmp.Or(in.Version, labelledVersion(o))
 	}
 	return cmp.Or(in.Version, version.ParseOrZero(o.Get("status", "installedVersion").Text()))

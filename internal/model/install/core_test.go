@@ -36,7 +36,7 @@ func TestCoreRelease(t *testing.T) {
 		schema = "{properties: {" + key + ": " + schema + "}}"
 	}
 	crd := func(schema string) string {
-		return model.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, wellknown.ClusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
+		return model.ExampleObject("apiextensions.k8s.io/v1", model.CRDKind.Kind, wellknown.ClusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
 	}
 	for _, v := range []struct {
 		manifest, want     string

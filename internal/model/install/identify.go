@@ -17,7 +17,7 @@ func InstallsController(o *model.Object) bool { return controllerOf(o) != nil }
 // value of clusterctl's label cluster.x-k8s.io/provider, such as infrastructure-aws.
 func controllerOf(o *model.Object) *provider.Controller {
 	switch gk := o.GroupKind(); {
-	case gk == DeploymentKind:
+	case gk == model.DeploymentKind:
 		return controllerOfDeployment(o)
 	case gk == JobKind && len(installContainers(o)) > 0:
 		return provider.ControllerLabelled(HyperShift)
@@ -28,7 +28,7 @@ func controllerOf(o *model.Object) *provider.Controller {
 		return provider.ControllerLabelled("k0rdent")
 	case gk == turtlesProviderKind:
 		return providerOfType(o.Get("spec", "type").Text(), cmp.Or(o.Get("spec", "name").Text(), o.Name))
-	case gk == clusterctlProviderKind:
+	case gk == model.ClusterctlProviderKind:
 		return provider.ControllerLabelled(o.Name)
 	case gk.Group == operatorGroup:
 		return providerOfType(strings.TrimSuffix(o.Kind, "Provider"), o.Name)

@@ -12,9 +12,6 @@ import (
 
 const operatorGroup = "operator.cluster.x-k8s.io"
 
-// DeploymentKind is the kind of a controller's own workload.
-var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
-
 // JobKind is the kind that may run an installer.
 var JobKind = model.GroupKind{Group: "batch", Kind: "Job"}
 
@@ -23,11 +20,10 @@ var JobKind = model.GroupKind{Group: "batch", Kind: "Job"}
 const ReleaseEvidence = "controller-release"
 
 var (
-	configMapKind          = model.GroupKind{Kind: "ConfigMap"}
-	managementKind         = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "Management"}
-	turtlesProviderKind    = model.GroupKind{Group: wellknown.TurtlesGroup, Kind: "CAPIProvider"}
-	subscriptionKind       = model.GroupKind{Group: wellknown.OLMGroup, Kind: "Subscription"}
-	clusterctlProviderKind = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
+	configMapKind       = model.GroupKind{Kind: "ConfigMap"}
+	managementKind      = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "Management"}
+	turtlesProviderKind = model.GroupKind{Group: wellknown.TurtlesGroup, Kind: "CAPIProvider"}
+	subscriptionKind    = model.GroupKind{Group: wellknown.OLMGroup, Kind: "Subscription"}
 )
 
 // Form is the way in which an object installs a controller.
@@ -104,10 +100,6 @@ func (s Setting) IsResolved() bool { return !strings.Contains(s.Value, unresolve
 
 func settingAt(v model.Value) Setting { return Setting{Text: v.Text(), Value: v.Text(), At: v} }
 
-func canonicalText(v model.Value) string {
-	return v.Canonical(func(string, model.Value) bool { return false })
-}
-
 // DefaultObjects returns the objects that show a controller's release in a default installation: its
 // Deployment, and clusterctl's inventory record.
 func DefaultObjects(c *provider.Controller) []model.Reference {
@@ -116,8 +108,8 @@ func DefaultObjects(c *provider.Controller) []model.Reference {
 		return nil
 	}
 	return []model.Reference{
-		{GroupKind: DeploymentKind, Namespace: namespace, Name: name},
-		{GroupKind: clusterctlProviderKind, Namespace: namespace, Name: c.Name},
+		{GroupKind: model.DeploymentKind, Namespace: namespace, Name: name},
+		{GroupKind: model.ClusterctlProviderKind, Namespace: namespace, Name: c.Name},
 	}
 }
 
@@ -132,7 +124,7 @@ func WithConfigMaps(o *model.Object, configMaps ConfigMaps) *Installation {
 	}
 	in := &Installation{Controller: c, Object: o, Form: ProviderObject, Settings: map[string]Setting{}, configMaps: configMaps}
 	switch o.GroupKind() {
-	case DeploymentKind:
+	case model.DeploymentKind:
 		in.Form = Workload
 		in.readContainer(managerContainer(o.Get("spec", "template", "spec", "containers")), "image")
 	case JobKind:
@@ -151,7 +143,7 @@ func WithConfigMaps(o *model.Object, configMaps ConfigMaps) *Installation {
 		in.readManagement(o.Get("spec"))
 	case subscriptionKind:
 		in.Build = []Setting{settingAt(o.Get("spec", "channel")), settingAt(o.Get("spec", "startingCSV")), settingAt(o.Get("spec", "source"))}
-	case clusterctlProviderKind:
+	case model.ClusterctlProviderKind:
 		in.Version = version.ParseOrZero(o.Get("version").Text())
 		in.Build = []Setting{settingAt(o.Get("version"))}
 	default: // a provider of the Cluster API Operator or of Rancher Turtles

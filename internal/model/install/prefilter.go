@@ -13,7 +13,7 @@ import (
 // IsInstallerKind reports whether a kind exists to install controllers, so that all its objects are
 // worth reading. Deployments and Jobs are too many for that, and are filtered with MentionsController.
 func IsInstallerKind(gk model.GroupKind) bool {
-	return gk.Group == operatorGroup || gk == turtlesProviderKind || gk == subscriptionKind || gk == clusterctlProviderKind
+	return gk.Group == operatorGroup || gk == turtlesProviderKind || gk == subscriptionKind || gk == model.ClusterctlProviderKind
 }
 
 // MentionsController reports whether the text of a Deployment or Job has the label, name or image of a known
@@ -25,7 +25,7 @@ func MayInstallController(text string) bool {
 	return words.In(controllerWords(), text) || words.In(operatorGroups, text)
 }
 
-var operatorGroups = words.New(operatorGroup, turtlesProviderKind.Group, subscriptionKind.Group, clusterctlProviderKind.Group)
+var operatorGroups = words.New(operatorGroup, turtlesProviderKind.Group, subscriptionKind.Group, model.ClusterctlProviderKind.Group)
 
 // controllerWords are the labels, names and images of controllers.
 var controllerWords = sync.OnceValue(func() *words.Set {

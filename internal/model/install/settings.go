@@ -47,7 +47,7 @@ func (in *Installation) mayAffectNodes(name string) bool { return in.Controller.
 func variableSetting(container model.Value, name, value string) Setting {
 	for _, entry := range slices.Backward(container.Get("env").Items()) {
 		if entry.Get("name").Text() == name {
-			return Setting{Text: canonicalText(entry), Value: value, At: entry}
+			return Setting{Text: entry.Canonical(nil), Value: value, At: entry}
 		}
 	}
 	return Setting{Value: value, At: container.Get("envFrom")}

@@ -87,7 +87,7 @@ func (c ConfigMaps) valueOfVariable(variable model.Value) string {
 	if configMap := c[ref.Get("name").Text()]; configMap != nil {
 		return configMap.Get("data", ref.Get("key").Text()).Text()
 	}
-	return hashedStandIn(canonicalText(source))
+	return hashedStandIn(source.Canonical(nil))
 }
 
 // hashedStandIn returns a stand-in for a value that is not known: a hash of text, with the mark that

@@ -45,11 +45,11 @@ func embeddedManifests(o *model.Object, inText func(string) []Link) []Link {
 	return out
 }
 
-// encodedAPIVersion is "apiVersion" in base64, for each of the three positions that it can have in a group of bytes.
-var encodedAPIVersion = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
+// EncodedAPIVersion is "apiVersion" in base64, for each of the three positions that it can have in a group of bytes.
+var EncodedAPIVersion = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
 
 func manifestsInPlainOrEncodedText(text string) []Link {
-	if joined := strings.ReplaceAll(text, "\n", ""); words.In(encodedAPIVersion, joined) {
+	if joined := strings.ReplaceAll(text, "\n", ""); words.In(EncodedAPIVersion, joined) {
 		if decoded, err := base64.StdEncoding.DecodeString(joined); err == nil {
 			return ManifestsInText(string(decoded))
 		}
@@ -75,19 +75,16 @@ func DecodeData(o *model.Object, value model.Value) (text string, ok bool) {
 }
 
 func appendManifests(out []Link, v model.Value, inText func(string) []Link) []Link {
-	if v.IsScalar() {
-		return append(out, inText(v.Text())...)
-	}
-	// A generate rule of Kyverno has the spec below data.
-	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists()
-	if apiVersion, kind := v.Find("apiVersion").Text(), v.Find("kind").Text(); hasSpec && isMachineManifest(apiVersion, kind) {
-		out = append(out, manifestLink(apiVersion, kind, v.Find("metadata", "name").Text()))
-	}
-	for _, field := range v.Fields() {
-		out = appendManifests(out, field, inText)
-	}
-	for _, item := range v.Items() {
-		out = appendManifests(out, item, inText)
+	for _, part := range v.Walk() {
+		if part.IsScalar() {
+			out = append(out, inText(part.Text())...)
+			continue
+		}
+		// A generate rule of Kyverno has the spec below data.
+		hasSpec := part.Find("spec").Exists() || part.Find("data", "spec").Exists()
+		if apiVersion, kind := part.Find("apiVersion").Text(), part.Find("kind").Text(); hasSpec && isMachineManifest(apiVersion, kind) {
+			out = append(out, manifestLink(apiVersion, kind, part.Find("metadata", "name").Text()))
+		}
 	}
 	return out
 }
@@ -135,5 +132,5 @@ const sizingAPI = "scheduling." + wellknown.HyperShiftGroup + "/v"
 // MayEmbed is a quick test of a manifest's text: if it returns false, the manifest embeds no machine
 // manifest.
 func MayEmbed(text []byte) bool {
-	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text) || words.In(encodedAPIVersion, text)
+	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text) || words.In(EncodedAPIVersion, text)
 }

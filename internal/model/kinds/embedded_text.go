@@ -23,11 +23,7 @@ func ManifestsInText(text string) []Link {
 	if !strings.Contains(text, "apiVersion") || !MentionsMachineAPI(text) {
 		return nil
 	}
-	var out []Link
-	for _, m := range mappingsIn(text) {
-		out = append(out, m.manifests()...)
-	}
-	return out
+	return lists.FlatMap(mappingsIn(text), (*textMapping).manifests)
 }
 
 func mappingsIn(text string) []*textMapping {

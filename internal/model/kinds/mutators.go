@@ -61,11 +61,8 @@ func selectsMachines(selector model.Value) bool {
 		group, _, _ := strings.Cut(v.Text(), "/")
 		return machineResource.MatchString(v.Text()) || IsMachineAPIGroup(group)
 	}
-	for key, field := range selector.Fields() {
+	return selector.Any(func(key string, field model.Value) bool {
 		hasTypes := slices.Contains([]string{"kind", "kinds", "resources", "apiVersion", "apiGroups", "groups"}, key)
-		if hasTypes && slices.ContainsFunc(append([]model.Value{field}, field.Items()...), namesMachines) || selectsMachines(field) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(selector.Items(), selectsMachines)
+		return hasTypes && slices.ContainsFunc(append([]model.Value{field}, field.Items()...), namesMachines)
+	})
 }

@@ -64,9 +64,7 @@ func DataKeys(o *model.Object) (keys []string, complete bool) {
 
 	for _, data := range maps {
 		complete = complete && (data.IsMap() || !data.Exists())
-		for key := range data.Fields() {
-			keys = append(keys, key)
-		}
+		keys = append(keys, model.Keys(data)...)
 	}
 
 	if slices.ContainsFunc(keys, model.ContainsVariable) {
@@ -89,9 +87,7 @@ func mayGetMoreKeys(o *model.Object) bool {
 // externalKeys returns the keys of the Secret that an ExternalSecret creates.
 func externalKeys(spec model.Value) (keys []string, complete bool) {
 	template := spec.Find("target", "template")
-	for key := range template.Find("data").Fields() {
-		keys = append(keys, key)
-	}
+	keys = append(keys, model.Keys(template.Find("data"))...)
 	complete = !template.Find("templateFrom").Exists() && spec.Find("target", "creationPolicy").Text() != "Merge"
 
 	// A template's data replaces what was fetched.

@@ -1,6 +1,7 @@
 package kubeflags
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -62,9 +63,7 @@ func (s commandLine) lockConflict(gate Argument, history nameHistory) (_ Conflic
 
 	c := Conflict{Component: s.component, Rule: RemovedFlagRule, Name: gate.Name, Field: gate.Field, RefusedSince: history.locked, Advice: history.advice, setting: gate.Name}
 	c.problem = fmt.Sprintf("accepts only %s=%t", gate.Name, history.lockedTo)
-	if c.Advice == "" {
-		c.Advice = gateNames.removalAdvice
-	}
+	c.Advice = cmp.Or(c.Advice, gateNames.removalAdvice)
 	return c, true
 }
 

@@ -89,20 +89,11 @@ func ScalingOfEntry(cluster *model.Object, kind string, entry model.Value, find 
 
 // workerClass returns the part of a ClusterClass that has the metadata and templates of one worker class.
 func workerClass(class *model.Object, kind, name string) model.Value {
-	list := "machineDeployments"
-	if kind == machinePool {
-		list = "machinePools"
+	worker := class.Find("spec", "workers", model.WorkerListOf(kind).Field).ItemWith("class", name)
+	if v1beta1 := worker.Find("template"); v1beta1.Exists() {
+		return v1beta1
 	}
-	for _, worker := range class.Find("spec", "workers", list).Items() {
-		if worker.Find("class").Text() != name {
-			continue
-		}
-		if v1beta1 := worker.Find("template"); v1beta1.Exists() {
-			return v1beta1
-		}
-		return worker
-	}
-	return model.Value{}
+	return worker
 }
 
 // Autoscaled reports whether any autoscaler may set the size, so that a manifest does not show the real one.

@@ -21,10 +21,7 @@ func (c *Configuration) writeDocs(b *bytes.Buffer) {
 		intro = append(intro, "The paths in this table start below "+codeSpans(c.Root)+".")
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.Documents)) {
-		var sources []string
-		for _, source := range c.Documents[name] {
-			sources = append(sources, source.String())
-		}
+		sources := lists.Map(c.Documents[name], PatchSource.String)
 		intro = append(intro, fmt.Sprintf("To get the *%s*, `check` reads %s.", name, strings.Join(sources, ", then ")))
 	}
 	if len(c.YAML) > 0 {

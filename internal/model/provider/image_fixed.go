@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -30,9 +31,7 @@ func FixedImageOf(kind string, read Reader) Image {
 				return Image{}
 			}
 
-			if image.Field == "" {
-				image.Field = found.field
-			}
+			image.Field = cmp.Or(image.Field, found.field)
 			image.values += field + "=" + value + "\n"
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var stageTitles = map[Stage]string{EveryMachine: "every new machine", Upgrade: "the upgrade", Init: "a new cluster"}
@@ -31,9 +33,6 @@ func (row *Incompatibility) counterpart() string {
 }
 
 func formatRanges(ranges []Range) string {
-	var texts []string
-	for _, r := range ranges {
-		texts = append(texts, codeSpans(r.String()))
-	}
+	texts := lists.Map(ranges, func(r Range) string { return codeSpans(r.String()) })
 	return strings.Join(texts, " or ")
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // NewMachine holds the objects that a machine would be created from, for checking whether it can join
@@ -92,11 +93,7 @@ var sedCommand = regexp.MustCompile(`\bs[/|#@,]([\w.-]{4,})[/|#@,]`)
 // SedReplacedWords lists the words that a script replaces with sed.
 // An argument with such a word may get another value at boot.
 func (m *NewMachine) SedReplacedWords() []string {
-	var words []string
-	for _, match := range sedCommand.FindAllStringSubmatch(m.scripts(), -1) {
-		words = append(words, match[1])
-	}
-	return words
+	return lists.Map(sedCommand.FindAllStringSubmatch(m.scripts(), -1), func(match []string) string { return match[1] })
 }
 
 // dataExtensions are the extensions of files that are not executed.

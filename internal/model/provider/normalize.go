@@ -2,13 +2,14 @@ package provider
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 
 	apiversion "k8s.io/apimachinery/pkg/version"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // State is a provider's object before or after a change, with the objects around it.
@@ -165,11 +166,11 @@ var normalizers = map[string]func(any) any{
 	}),
 	"caseless": forType(func(s string) any { return strings.ToLower(s) }),
 	"unordered": forType(func(items []any) any {
-		slices.SortFunc(items, func(a, b any) int { return cmp.Compare(toJSON(a), toJSON(b)) })
+		slices.SortFunc(items, func(a, b any) int { return cmp.Compare(model.PlainJSON(a), model.PlainJSON(b)) })
 		return items
 	}),
 	// Raw JSON, in which empty values count.
-	"json": forType(func(v any) any { return toJSON(v) }),
+	"json": forType(func(v any) any { return model.PlainJSON(v) }),
 	// A string of YAML that a webhook reformats.
 	"yaml": forType(func(s string) any {
 		if data, err := yaml.YAMLToJSON([]byte(s)); err == nil && (data[0] == '{' || data[0] == '[') {
@@ -230,9 +231,4 @@ func withAzureDiskDefaults(disks []any) any {
 		}
 	}
 	return disks
-}
-
-func toJSON(v any) string {
-	data, _ := json.Marshal(v) // fails only for NaN and infinities, which no API accepts
-	return string(data)
 }

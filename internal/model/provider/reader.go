@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Reader returns a part of an object by its path, nil if it is absent.
@@ -15,10 +17,7 @@ func valuesAt(read Reader, field string) []fieldValue {
 	// Only the part before the first "*" is decoded.
 	fixed, _, _ := strings.Cut(field, ".*")
 	start := splitField(fixed)
-	var at path
-	for _, name := range start {
-		at = append(at, step{name: name})
-	}
+	at := lists.Map(start, func(name string) step { return step{name: name} })
 	return descend(read(start...), at, splitField(field)[len(start):])
 }
 

@@ -61,9 +61,9 @@ const (
 // Definitions lists the CRDs of the change: those being applied, then those of the base.
 func (c Change) Definitions() []*model.Object {
 	if c.Base == nil {
-		return c.Desired.List(crd.Kind, "")
+		return c.Desired.List(model.CRDKind, "")
 	}
-	return slices.Concat(c.Desired.List(crd.Kind, ""), c.Base.List(crd.Kind, ""))
+	return slices.Concat(c.Desired.List(model.CRDKind, ""), c.Base.List(model.CRDKind, ""))
 }
 
 // Kinds lists the desired kinds whose schema matters.
@@ -89,9 +89,9 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		out.Base = transform(c.Base, func(o *model.Object) *model.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
 	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
-		old := findSameObject(c.Base, o)
+		old := c.Base.Find(o.Reference())
 		if old == o {
-			return findSameObject(out.Base, o) // both sides keep sharing an unchanged object
+			return out.Base.Find(o.Reference()) // both sides keep sharing an unchanged object
 		}
 		return asStored(o, old, schemas)
 	})
@@ -99,7 +99,7 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	controllers := sync.OnceValue(func() []*install.Installation { return install.InstalledBy(c.Base, c.Desired) })
 	for _, manifest := range c.manifestsToValidate() {
 		// Without a CRD, only the controller's release shows which API versions are served.
-		if !schemas.Has(manifest.GroupKind()) && install.AdoptsRecentAPIVersion(findSameObject(c.Base, manifest), manifest) {
+		if !schemas.Has(manifest.GroupKind()) && install.AdoptsRecentAPIVersion(c.Base.Find(manifest.Reference()), manifest) {
 			if why := install.WhyNotServedYet(manifest, controllers()); why != "" {
 				out.reject(manifest, []crd.Violation{{Field: "apiVersion", Message: why}})
 			}
@@ -134,7 +134,7 @@ func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
 }
 
 func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *crd.Schema) {
-	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
+	o, old := out.Desired.Find(manifest.Reference()), out.Base.Find(manifest.Reference())
 	if o == old { // It is unchanged.
 		return
 	}
@@ -144,7 +144,7 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 	violations := schema.Validate(o, old)
 	if len(violations) > 0 && old != nil {
 		// Refuse only what fails whether the fields that the manifest omits stay or go.
-		if fuller, mayKeep := withFieldsThatMayStay(manifest, findSameObject(c.Base, manifest), old); mayKeep {
+		if fuller, mayKeep := withFieldsThatMayStay(manifest, c.Base.Find(manifest.Reference()), old); mayKeep {
 			violationsIfKept := schema.Validate(schema.Default(fuller), old)
 			violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 		}
@@ -195,8 +195,8 @@ func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
 		return false
 	}
 
-	o := findSameObject(out.Desired, manifest)
-	old := findSameObject(out.Base, manifest)
+	o := out.Desired.Find(manifest.Reference())
+	old := out.Base.Find(manifest.Reference())
 	if old == nil {
 		return true
 	}
@@ -236,15 +236,6 @@ func (out *Outcome) reject(o *model.Object, violations []crd.Violation) {
 	for _, v := range violations {
 		out.Rejected = append(out.Rejected, model.Finding{Object: o.Ref(), Field: v.Field, Message: v.Message})
 	}
-}
-
-// findSameObject finds the object of the same name in a snapshot, which may be nil.
-func findSameObject(s *model.Snapshot, o *model.Object) *model.Object {
-	if s == nil {
-		return nil
-	}
-	found, _ := s.Get(o.GroupKind(), o.Namespace, o.Name)
-	return found
 }
 
 // transform returns a snapshot in which f has replaced each object whose schema matters. If an object

@@ -37,7 +37,7 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 	changed = slices.DeleteFunc(changed, change.isRenamed) // the server would validate them as updates
 	results, errs := make([]dryRunResult, len(changed)), make([]error, len(changed))
 	parallel.Each(parallelRequests, changed, func(i int, o *model.Object) {
-		results[i], errs[i] = c.dryRunObject(ctx, o, findSameObject(change.Base, o))
+		results[i], errs[i] = c.dryRunObject(ctx, o, change.Base.Find(o.Reference()))
 	})
 	// Report the first error in input order, so that the output is stable.
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
@@ -59,7 +59,7 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 		if len(result.violations) > 0 {
 			out.RejectedBy[o.Reference()] = Server
 		}
-		if result.accepted != nil && usesServerVersion(o, findSameObject(change.Base, o)) {
+		if result.accepted != nil && usesServerVersion(o, change.Base.Find(o.Reference())) {
 			mutated = append(mutated, result.accepted)
 		}
 	}
@@ -97,7 +97,7 @@ func showsItsApplier(stored *model.Object) bool { return ownership.Of(stored, ni
 // mayAlterStored reports whether applying a manifest may create the object, or change its spec, labels or
 // annotations. An apply removes a label only if the applier owns it.
 func (out *Outcome) mayAlterStored(manifest *model.Object) bool {
-	desired, stored := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
+	desired, stored := out.Desired.Find(manifest.Reference()), out.Base.Find(manifest.Reference())
 	if stored == nil || !crd.Equal(desired.Find("spec"), stored.Find("spec")) {
 		return true
 	}

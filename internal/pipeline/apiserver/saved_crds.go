@@ -64,7 +64,7 @@ func (c Change) editsUnservedObject(definition *model.Object, versions []string)
 		if !slices.Contains(versions, o.Version()) || serves(definition, o.Version()) {
 			return false
 		}
-		old := findSameObject(c.Base, o)
+		old := c.Base.Find(o.Reference())
 		return old == nil || old.APIVersion != o.APIVersion || !crd.Equal(old.Find("spec"), o.Find("spec"))
 	})
 }

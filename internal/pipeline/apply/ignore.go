@@ -81,10 +81,7 @@ func fluxSelects(selector model.Value, o *model.Object) bool {
 		}
 	}
 	for field, from := range map[string]string{"labelSelector": "labels", "annotationSelector": "annotations"} {
-		set := labels.Set{}
-		for key, v := range o.Find("metadata", from).Fields() {
-			set[key] = v.Text()
-		}
+		set := labels.Set(o.Find("metadata", from).TextMap())
 		if parsed, err := labels.Parse(selector.Find(field).Text()); err != nil || !parsed.Matches(set) {
 			return false
 		}
@@ -98,7 +95,7 @@ func withOldValues(o, old *model.Object, fields [][]string) *model.Object {
 	if len(fields) == 0 {
 		return o
 	}
-	return manifest.EditedCopy(o, func(root *yaml.Node) {
+	return model.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range fields {
 			manifest.SetAt(root, field, manifest.ValueAt(old.Value, field).Node())
 		}

@@ -146,7 +146,7 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	if len(fields) == 0 {
 		return o
 	}
-	return manifest.EditedCopy(o, func(root *yaml.Node) {
+	return model.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range fields {
 			field = comparablePrefix(o.Value, stored.Value, field)
 			if old := manifest.ValueAt(stored.Value, field); old.Present() {

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // updateBlock is a setting with which an ApplicationSet leaves existing Applications as they are when its
@@ -41,12 +42,7 @@ func removedUpdateBlock(head *target.Unit) (block updateBlock, removed bool) {
 		return "", false
 	}
 
-	for _, block := range inBase {
-		if !slices.Contains(inHead, block) {
-			return block, true
-		}
-	}
-	return "", false
+	return lists.Find(inBase, func(block updateBlock) bool { return !slices.Contains(inHead, block) })
 }
 
 // blocksOfSet lists the blocks for all Applications of a set.

@@ -54,10 +54,8 @@ func GroupByTrackingLabel(objects []*render.Object, cluster *model.Snapshot) (un
 // the cluster lacks it, the result has only a name.
 func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 	if ref, labeled := fluxOwner(o, manifest.Kustomization); labeled {
-		if cluster != nil {
-			if stored, ok := cluster.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
-				return stored
-			}
+		if stored := cluster.Find(ref); stored != nil {
+			return stored
 		}
 		return ObjectWithOnlyName(ref)
 	}

@@ -27,12 +27,12 @@ func Entries(o *model.Object) ([]model.Reference, error) {
 		refs = append(refs, model.Reference{GroupKind: gk, Namespace: parts[0], Name: strings.Join(parts[1:n-2], "_")})
 	}
 	for _, entry := range o.Find("status", "resources").Items() {
-		gk := model.GroupKind{Group: entry.Find("group").Text(), Kind: entry.Find("kind").Text()}
+		ref := manifest.ArgoResource(entry)
 		if o.GroupKind() == manifest.ApplicationSet {
-			gk = manifest.Application
+			ref.GroupKind = manifest.Application
 		}
 		if !manifest.IsTrue(entry.Find("hook")) {
-			refs = append(refs, model.Reference{GroupKind: gk, Namespace: entry.Find("namespace").Text(), Name: entry.Find("name").Text()})
+			refs = append(refs, ref)
 		}
 	}
 	return refs, nil

@@ -269,7 +269,7 @@ func (p *definitionPairer) pairsForEditedReferences(first definitionPair) []*Ent
 // is not taken for an edit. Otherwise it keeps their order, on which stored approvals depend.
 func (p *definitionPairer) moveFirstPairToFront() definitionPair {
 	e := p.entry
-	first := definitionPair{firstOrZero(e.RenderedInBase), firstOrZero(e.RenderedInHead)}
+	first := definitionPair{lists.First(e.RenderedInBase), lists.First(e.RenderedInHead)}
 	i := slices.IndexFunc(p.pairs, func(pair definitionPair) bool { return pair.base.Object != nil && pair.head.Object != nil })
 	if p.isPaired[first] || i < 0 {
 		return first
@@ -304,13 +304,6 @@ func (e *Entry) entryOf(pair definitionPair) *Entry {
 		further.RenderedInHead = []DeliveredObject{pair.head}
 	}
 	return further
-}
-
-func firstOrZero(definitions []DeliveredObject) DeliveredObject {
-	if len(definitions) == 0 {
-		return DeliveredObject{}
-	}
-	return definitions[0]
 }
 
 // describesMachines reports whether an object matters by itself, and not only to the objects that read it.

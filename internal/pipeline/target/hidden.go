@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -21,10 +22,7 @@ func UnbuiltParentInOtherRevision(u *Unit) *Unit { return u.hiddenBy }
 // as flux-system, which applies the folder with its own manifest. In a revision where that folder does not
 // build, only the plain folder is found, so the two are counterparts.
 func Counterpart(u *Unit) *Unit {
-	if u.OtherSide != nil {
-		return u.OtherSide
-	}
-	return u.counterpart
+	return cmp.Or(u.OtherSide, u.counterpart)
 }
 
 // findHidden marks the units of one side. Parents come before their children.

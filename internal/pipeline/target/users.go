@@ -78,12 +78,11 @@ func (index *userIndex) add(e *Entry, head DeliveredObject) {
 
 // namesIn lists the values of all fields at or below v that may name a ConfigMap or Secret.
 func namesIn(v model.Value) []string {
-	names := lists.FlatMap(v.Items(), namesIn)
-	for key, field := range v.Fields() {
+	var names []string
+	for key, field := range v.Walk() {
 		if field.IsScalar() && (key == "name" || strings.HasSuffix(key, "Name")) {
 			names = append(names, field.Text())
 		}
-		names = append(names, namesIn(field)...)
 	}
 	return names
 }

@@ -115,10 +115,7 @@ func Generate(set []byte, env Env) ([]Application, error) {
 			return nil, fmt.Errorf("spec.generators[%d]: %w", i, err)
 		}
 	}
-	var apps []Application
-	for _, name := range sortedKeys(byName) {
-		apps = append(apps, byName[name])
-	}
+	apps := lists.Map(sortedKeys(byName), func(name string) Application { return byName[name] })
 	return apps, external
 }
 

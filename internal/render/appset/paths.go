@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
@@ -50,11 +52,7 @@ func globsOfTemplatePath(templated string, folders []string) []string {
 		return []string{toGlob(templated)}
 	}
 
-	var globs []string
-	for _, folder := range folders {
-		globs = append(globs, toGlob(folder+templated[len(expression):]))
-	}
-	return globs
+	return lists.Map(folders, func(folder string) string { return toGlob(folder + templated[len(expression):]) })
 }
 
 const (

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -16,7 +17,7 @@ import (
 func (set *applicationSet) findClusters() {
 	var unreadableClusters []string
 	for _, o := range set.Find(render.ClusterSecrets) {
-		if manifest.MakesSecret(o.GroupKind()) && hasComputedMetadata(o.Object) {
+		if kinds.MakesSecret(o.GroupKind()) && hasComputedMetadata(o.Object) {
 			specWithoutIntervals := manifest.Canonical(o.Find("spec"), render.FluxSchedulingFields...) // such as refreshInterval
 			unreadableClusters = append(unreadableClusters, o.Name, specWithoutIntervals)
 			continue
@@ -66,7 +67,7 @@ func clusterIn(o *model.Object) appset.Cluster {
 }
 
 func secretField(o *model.Object, key string) string {
-	fallback := manifest.SecretOf(o).Name
+	fallback := kinds.SecretOf(o).Name
 	if o.GroupKind() == manifest.Secret {
 		value := manifest.DecodedData(o)[key]
 		if render.IsHidden(value) {
@@ -89,7 +90,7 @@ func secretField(o *model.Object, key string) string {
 // server of the cluster that it registers. Those values cannot be read, so their sources are compared,
 // such as the ciphertext.
 func MayNameAnotherCluster(old, current *model.Object) bool {
-	if !manifest.MakesSecret(current.GroupKind()) || !render.IsClusterSecret(current) {
+	if !kinds.MakesSecret(current.GroupKind()) || !render.IsClusterSecret(current) {
 		return false
 	}
 	return valueSourceDigest(old, "name") != valueSourceDigest(current, "name") || valueSourceDigest(old, "server") != valueSourceDigest(current, "server")

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The fields of Applications and sets that rendering models, or that cannot change what is
@@ -15,11 +15,11 @@ var (
 
 	argoSourceFields = slices.Concat(
 		strings.Fields(`repoURL path targetRevision chart ref name plugin`),
-		render.PrefixFields("directory", strings.Fields(`recurse include exclude disableExtensionFilter jsonnet`)),
-		render.PrefixFields("helm", strings.Fields(`
+		lists.Prefixed("directory.", strings.Fields(`recurse include exclude disableExtensionFilter jsonnet`)),
+		lists.Prefixed("helm.", strings.Fields(`
 			releaseName namespace valueFiles ignoreMissingValueFiles values valuesObject parameters fileParameters
 			kubeVersion apiVersions skipCrds skipSchemaValidation skipTests passCredentials version`)),
-		render.PrefixFields("kustomize", strings.Fields(`
+		lists.Prefixed("kustomize.", strings.Fields(`
 			namePrefix nameSuffix namespace images patches components ignoreMissingComponents replicas
 			commonLabels forceCommonLabels labelWithoutSelector labelIncludeTemplates
 			commonAnnotations forceCommonAnnotations commonAnnotationsEnvsubst`)),

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // SyncRole is what a sync of Argo CD does with an object.
@@ -30,11 +31,11 @@ func SyncRoleOf(o *model.Object) SyncRole {
 	types, events := chart.HookTypes(argoHook.Text()), chart.HookTypes(helmHook.Text())
 	skip := slices.Contains(types, "Skip")
 	switch {
-	case containsAny(types, "PreSync", "Sync", "PostSync", "SyncFail"):
+	case lists.ContainsAny(types, "PreSync", "Sync", "PostSync", "SyncFail"):
 		return SyncRecreates
-	case !skip && containsAny(events, chart.ApplyEvents...):
+	case !skip && lists.ContainsAny(events, chart.ApplyEvents...):
 		return SyncRecreates
-	case containsAny(types, "PreDelete", "PostDelete"), containsAny(events, "pre-delete", "post-delete"):
+	case lists.ContainsAny(types, "PreDelete", "PostDelete"), lists.ContainsAny(events, "pre-delete", "post-delete"):
 		return SyncIgnores
 	case skip:
 		return SyncSkips
@@ -44,8 +45,4 @@ func SyncRoleOf(o *model.Object) SyncRole {
 		return SyncIgnores
 	}
 	return SyncApplies
-}
-
-func containsAny(types []string, wanted ...string) bool {
-	return slices.ContainsFunc(types, func(name string) bool { return slices.Contains(wanted, name) })
 }

@@ -132,10 +132,5 @@ func (p possibleSource) missingDownload(examined sourceBounds) (render.Gap, bool
 			gaps = append(gaps, render.UnavailableGap(err))
 		}
 	}
-	for _, gap := range gaps {
-		if errors.Is(gap.Err, fetch.ErrDisabled) {
-			return gap, true
-		}
-	}
-	return render.Gap{}, false
+	return lists.Find(gaps, func(gap render.Gap) bool { return errors.Is(gap.Err, fetch.ErrDisabled) })
 }

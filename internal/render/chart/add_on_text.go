@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
@@ -124,7 +125,7 @@ func (t *addOnText) add(text string) {
 		}
 		document = withoutHarmlessMentions(document)
 		t.scanTypes(document)
-		if install.MayInstallController(document) || words.In(machineInputs, document) || words.In(encodedManifest, document) {
+		if install.MayInstallController(document) || words.In(machineInputs, document) || words.In(kinds.EncodedAPIVersion, document) {
 			t.namesMachineInput = true
 		}
 		for _, object := range objectsNamedIn(document) {
@@ -163,10 +164,7 @@ func withoutHarmlessMentions(text string) string {
 // objectsNamedIn lists the objects that a document of a template, or a text of values, may give.
 func objectsNamedIn(document string) (objects []kinds.Link) {
 	kindFields := anyKindField.FindAllStringSubmatch(document, -1)
-	var names []string
-	for _, match := range literalName.FindAllStringSubmatch(document, -1) {
-		names = append(names, match[1])
-	}
+	names := lists.Map(literalName.FindAllStringSubmatch(document, -1), func(match []string) string { return match[1] })
 	if len(kindFields) != 1 || len(names) != 1 || strings.Count(document, "metadata:") != 1 {
 		names = append(names, render.ComputedName)
 	}

@@ -40,7 +40,7 @@ func linksOfType(apiVersion, kind partial.Scalar, name string) (links []kinds.Li
 	switch {
 	case gk.Kind == "":
 		return links
-	case manifest.MakesSecret(gk): // a SealedSecret may give its Secret any name
+	case kinds.MakesSecret(gk): // a SealedSecret may give its Secret any name
 		return append(links, kinds.Link{Kind: manifest.Secret.Kind})
 	case apiVersion.Computed && !render.BuiltInKind(gk.Kind): // it may be in any group
 		return append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: name}, kinds.Link{Kind: gk.Kind, Name: name})

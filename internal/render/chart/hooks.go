@@ -21,10 +21,6 @@ func HookTypes(annotation string) []string {
 	return lists.Map(strings.Split(annotation, ","), strings.TrimSpace)
 }
 
-func containsAny(list []string, wanted ...string) bool {
-	return slices.ContainsFunc(list, func(item string) bool { return slices.Contains(wanted, item) })
-}
-
 // isApplied reports whether an object of a chart's output is applied on an install or upgrade.
 func (rel *Release) isApplied(o *model.Object) bool {
 	annotation, isHook := o.Annotation(wellknown.HelmHookAnnotation)
@@ -38,10 +34,10 @@ func (rel *Release) isApplied(o *model.Object) bool {
 		}
 	}
 	if rel.TemplateOnly {
-		return !rel.SkipTests || !containsAny(events, testEvents...)
+		return !rel.SkipTests || !lists.ContainsAny(events, testEvents...)
 	}
 	// The other hooks wait for a test, a rollback or the removal of the release.
-	return containsAny(events, ApplyEvents...)
+	return lists.ContainsAny(events, ApplyEvents...)
 }
 
 // IsHelmHook reports whether Helm leaves an object out of the manifest of its release.

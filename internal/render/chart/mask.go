@@ -15,7 +15,7 @@ func maskStandIns(o *render.Object, maskedPaths [][]string) {
 	if len(maskedPaths) == 0 {
 		return
 	}
-	o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
+	o.Object = model.EditedCopy(o.Object, func(root *yaml.Node) {
 		for _, keys := range maskedPaths {
 			manifest.SetAt(root, keys, manifest.StringNode(notKnown))
 		}

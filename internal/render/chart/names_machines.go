@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -19,17 +20,13 @@ import (
 // approval. If no text of a release does, it is an unrelated add-on, and need not be rendered.
 // So this errs on the side of true.
 func NamesMachines(text string) bool {
-	if words.In(encodedManifest, text) {
+	if words.In(kinds.EncodedAPIVersion, text) { // `b64dec` may give any object.
 		return true
 	}
 	var bounds outputBounds
 	bounds.scanTypes(text)
 	return bounds.mayMakeMachines || bounds.mentionsMachineType || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
-
-// encodedManifest matches "apiVersion" in base64, at each of its three offsets. `b64dec` may give any
-// object.
-var encodedManifest = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
 
 // SpecNamesMachines is NamesMachines for a spec. The added ": " makes each scalar look like a YAML value.
 func SpecNamesMachines(spec model.Value) (found bool) {

@@ -72,12 +72,7 @@ func isMentionedOutside(c *helm.Chart, template, word string) bool {
 			return true
 		}
 	}
-	for _, data := range c.Data() {
-		if strings.Contains(string(data), word) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.Data(), func(data []byte) bool { return strings.Contains(string(data), word) })
 }
 
 // isEdited reports whether a file differs in the other revision, if there is one.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The fields of units and sources that rendering models, or that cannot change what is
@@ -19,7 +19,7 @@ var (
 	helmChartFields = strings.Fields(`
 		chart version sourceRef reconcileStrategy valuesFiles valuesFile ignoreMissingValuesFiles suspend interval verify accessFrom`)
 
-	helmReleaseFields = slices.Concat(render.PrefixFields("chart.spec", helmChartFields), render.PrefixFields("install", helmActionFields), render.PrefixFields("upgrade", helmActionFields), strings.Fields(`
+	helmReleaseFields = slices.Concat(lists.Prefixed("chart.spec.", helmChartFields), lists.Prefixed("install.", helmActionFields), lists.Prefixed("upgrade.", helmActionFields), strings.Fields(`
 		chartRef kubeConfig releaseName targetNamespace storageNamespace values valuesFrom postRenderers commonMetadata suspend
 		upgrade.preserveValues upgrade.chartNameChangeStrategy upgrade.force upgrade.cleanupOnFail
 		install.replace install.skipCRDs install.createNamespace rollback uninstall test chart.metadata chart.kind
@@ -38,7 +38,7 @@ var (
 	downloadedSourceFields = slices.Concat(sourceFields, []string{"ref.semverFilter", "layerSelector.mediaType"})
 	chartSourceFields      = slices.Concat(downloadedSourceFields, []string{"layerSelector.operation"})
 
-	inlineOCIReleaseFields = slices.Concat(helmReleaseFields, render.PrefixFields("chart.spec", chartSourceFields))
+	inlineOCIReleaseFields = slices.Concat(helmReleaseFields, lists.Prefixed("chart.spec.", chartSourceFields))
 
 	fluxInstanceFields = strings.Fields(`
 		sync.name sync.kind sync.url sync.ref sync.path sync.interval sync.pullSecret sync.provider kustomize.patches

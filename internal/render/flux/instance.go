@@ -57,7 +57,7 @@ func planInstance(r *render.Recipe) {
 		// The objects are in no file, so findings about them point to spec.sync.
 		at := def.At(syncSpec)
 		for _, o := range objects {
-			o = manifest.EditedCopy(o, func(root *yaml.Node) { setPosition(root, at) })
+			o = model.EditedCopy(o, func(root *yaml.Node) { manifest.SetPosition(root, at.Line, at.Column) })
 			o.Origin = model.Origin{File: at.File}
 			out.Objects = append(out.Objects, &render.Object{Object: o})
 		}
@@ -108,12 +108,4 @@ func newManifest(kind model.GroupKind, namespace, name string) *kustomization.Ov
 
 func setText(document *kustomization.Overlay, fieldPath, text string) {
 	document.Set(manifest.StringNode(text), strings.Split(fieldPath, ".")...)
-}
-
-// setPosition gives a generated tree the position of what it is generated from.
-func setPosition(n *yaml.Node, at model.Position) {
-	n.Line, n.Column = at.Line, at.Column
-	for _, child := range n.Content {
-		setPosition(child, at)
-	}
 }

@@ -105,7 +105,7 @@ func addCommonMetadata(r *render.Recipe, metadata model.Value) {
 	}
 	r.AddStep(func(out *render.Output) {
 		for _, o := range out.Objects {
-			o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
+			o.Object = model.EditedCopy(o.Object, func(root *yaml.Node) {
 				for _, field := range []string{"labels", "annotations"} {
 					for key, value := range metadata.Find(field).Fields() {
 						manifest.SetAt(root, []string{"metadata", field, key}, manifest.StringNode(value.Text()))

@@ -66,7 +66,7 @@ func parseGeneratedText(r *render.Recipe, name string, text []byte) []*model.Obj
 func marshalWithTemplateNames(objects []*model.Object) ([]byte, *manifest.Error) {
 	var text []byte
 	for _, o := range objects {
-		marked := manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, templateKey, manifest.StringNode(o.Origin.Template)) })
+		marked := model.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, templateKey, manifest.StringNode(o.Origin.Template)) })
 		document, err := yaml.Marshal(marked.Node())
 		if err != nil {
 			return nil, &manifest.Error{Problem: "the chart's output cannot be written as YAML", Err: err}
@@ -106,5 +106,5 @@ func restoreTemplateOrigin(o *model.Object, fallback string) *model.Object {
 		removedPath = annotationsPath
 	}
 	o.Origin = model.Origin{File: template, Template: template}
-	return manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, removedPath, nil) })
+	return model.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, removedPath, nil) })
 }

@@ -112,7 +112,7 @@ func (w *Wrapped) add(objects []*model.Object, text []byte, mayBeRenamed bool) {
 	inText := len(configMapOrSecret.FindAll(text, -1))
 	withKnownName := 0
 	for _, o := range objects {
-		ref := manifest.SecretOf(o) // the Secret that o produces, or else o itself
+		ref := kinds.SecretOf(o) // the Secret that o produces, or else o itself
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
 		if !mayBeRenamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
 			withKnownName++

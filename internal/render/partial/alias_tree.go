@@ -1,5 +1,10 @@
 package partial
 
+import (
+	"maps"
+	"slices"
+)
+
 // aliasNode records the writes that may have changed an unknown template value, or one part of it:
 //
 //	{{ $m := fromYaml .secret }}
@@ -159,7 +164,7 @@ func (node *aliasNode) appendSubtree(all []*aliasNode) []*aliasNode {
 		at := all[i]
 		if len(at.sortedChildren) < len(at.children) {
 			at.sortedChildren = at.sortedChildren[:0]
-			for _, key := range sortedKeys(at.children) {
+			for _, key := range slices.Sorted(maps.Keys(at.children)) {
 				at.sortedChildren = append(at.sortedChildren, at.children[key])
 			}
 		}

@@ -1,6 +1,9 @@
 package partial
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // aliasNodeFor starts the pointer analysis of an unknown value that may be any map within values.
 // Maps are references in Helm templates:
@@ -68,7 +71,7 @@ func (e *Evaluator) addMapAliases(node *aliasNode, m map[string]any, depth int) 
 	e.noteNewEdge(node, e.allocations[at].createdAt)
 	e.referrersByMap[at] = append(e.referrersByMap[at], referrer{node: node, position: len(node.maps)})
 	node.maps = append(node.maps, m)
-	for _, key := range sortedKeys(m) {
+	for _, key := range slices.Sorted(maps.Keys(m)) {
 		e.addAliases(node, m[key], depth+1)
 	}
 }

@@ -2,6 +2,7 @@ package partial
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -78,7 +79,7 @@ func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
 	path = slices.Clip(path)
 
 	m, _ := asMap(v)
-	for _, key := range sortedKeys(m) {
+	for _, key := range slices.Sorted(maps.Keys(m)) {
 		switch {
 		case key == unknownEntriesKey:
 			out = append(out, leaf{path, e.summarize(m[key])})

@@ -3,7 +3,9 @@ package partial
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"reflect"
+	"slices"
 	"strconv"
 )
 
@@ -84,7 +86,7 @@ func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
 	u := &unknown{typeKnown: true, shape: anyShape} // The other shapes rule out a map.
 	ids := append(make([]string, 0, 1+2*len(m)), "map")
 	entries := make(map[string]any, len(m))
-	for _, key := range sortedKeys(m) {
+	for _, key := range slices.Sorted(maps.Keys(m)) {
 		part := e.summarizeAt(m[key], depth+1)
 		e.chargeHashing(len(key))
 		ids = append(ids, key, part.id)

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"text/template"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Builtins returns the functions of text/template that build text, so that they can be metered.
@@ -28,11 +30,7 @@ var shallowFunctions = nameSet(`list tuple dict set pick omit pluck append push 
 	mustAppend mustPush mustPrepend mustRest mustInitial mustReverse mustCompact mustChunk`)
 
 func nameSet(names string) map[string]bool {
-	set := map[string]bool{}
-	for name := range strings.FieldsSeq(names) {
-		set[name] = true
-	}
-	return set
+	return lists.Set(strings.Fields(names))
 }
 
 // Meter wraps a template function so that it charges the budget (the limits of one render). The

@@ -69,15 +69,11 @@ func otherInputs(def *render.Object) []kinds.Link {
 // lookUpNames records the ConfigMaps and Secrets that v may refer to. The schema is not known, so every
 // field `name` is tried as both.
 func lookUpNames(ownNamespace string, v model.Value, lookUp func(model.Reference, ...string) render.Found) {
-	if name := v.Find("name").Text(); name != "" {
-		namespace := cmp.Or(v.Find("namespace").Text(), ownNamespace)
-		lookUp(model.Reference{GroupKind: manifest.ConfigMap, Namespace: namespace, Name: name})
-		lookUp(model.Reference{GroupKind: manifest.Secret, Namespace: namespace, Name: name})
-	}
-	for _, field := range v.Fields() {
-		lookUpNames(ownNamespace, field, lookUp)
-	}
-	for _, item := range v.Items() {
-		lookUpNames(ownNamespace, item, lookUp)
+	for _, part := range v.Walk() {
+		if name := part.Find("name").Text(); name != "" {
+			namespace := cmp.Or(part.Find("namespace").Text(), ownNamespace)
+			lookUp(model.Reference{GroupKind: manifest.ConfigMap, Namespace: namespace, Name: name})
+			lookUp(model.Reference{GroupKind: manifest.Secret, Namespace: namespace, Name: name})
+		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // filler substitutes the variables of one object in place, and lists them in found. If only tag is set:
@@ -226,14 +227,7 @@ func replace(n *yaml.Node, text string, readAsYAML bool) {
 	parsed, err := (&tree.Preparer{Bounds: tree.DefaultBounds}).Tree(doc.Content[0])
 	if err == nil {
 		read := parsed.Node(0)
-		setPosition(read, n.Line, n.Column)
+		manifest.SetPosition(read, n.Line, n.Column)
 		*n = *read
-	}
-}
-
-func setPosition(n *yaml.Node, line, column int) {
-	n.Line, n.Column = line, column
-	for _, child := range n.Content {
-		setPosition(child, line, column)
 	}
 }

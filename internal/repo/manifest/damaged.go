@@ -34,12 +34,6 @@ type knownType struct {
 	keys []string
 }
 
-const (
-	controlPlaneGroup   = "controlplane." + wellknown.ClusterAPIGroup
-	bootstrapGroup      = "bootstrap." + wellknown.ClusterAPIGroup
-	infrastructureGroup = "infrastructure." + wellknown.ClusterAPIGroup
-)
-
 var knownTypes = []knownType{
 	{wellknown.ClusterAPIGroup, "MachineDeployment", []string{"clusterName", "infrastructureRef"}},
 	{wellknown.ClusterAPIGroup, "MachinePool", []string{"clusterName", "infrastructureRef"}},
@@ -47,20 +41,20 @@ var knownTypes = []knownType{
 	{wellknown.ClusterAPIGroup, "Cluster", []string{"topology", "version", "class"}},
 	{wellknown.ClusterAPIGroup, "Cluster", []string{"topology", "version", "classRef"}},
 	{wellknown.ClusterAPIGroup, "ClusterClass", []string{"infrastructure", "controlPlane"}},
-	{controlPlaneGroup, "KubeadmControlPlane", []string{"version", "infrastructureRef"}},
-	{controlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureRef"}},
-	{controlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureTemplate"}},
-	{controlPlaneGroup, "*ManagedControlPlane", []string{"version"}},
-	{controlPlaneGroup, "*ControlPlane", nil},
-	{controlPlaneGroup, "*ControlPlaneTemplate", []string{"template"}},
-	{bootstrapGroup, "KubeadmConfig", []string{"joinConfiguration"}},
-	{bootstrapGroup, "*ConfigTemplate", []string{"template"}},
-	{infrastructureGroup, "*MachineTemplate", []string{"template"}},
-	{infrastructureGroup, "*MachinePool", []string{"spec"}},
-	{infrastructureGroup, "*MachinePoolTemplate", []string{"template"}},
-	{infrastructureGroup, "*ClusterTemplate", []string{"template"}},
-	{infrastructureGroup, "*Cluster", []string{"controlPlaneEndpoint"}},
-	{infrastructureGroup, "*Cluster", nil},
+	{wellknown.ControlPlaneGroup, "KubeadmControlPlane", []string{"version", "infrastructureRef"}},
+	{wellknown.ControlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureRef"}},
+	{wellknown.ControlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureTemplate"}},
+	{wellknown.ControlPlaneGroup, "*ManagedControlPlane", []string{"version"}},
+	{wellknown.ControlPlaneGroup, "*ControlPlane", nil},
+	{wellknown.ControlPlaneGroup, "*ControlPlaneTemplate", []string{"template"}},
+	{wellknown.BootstrapGroup, "KubeadmConfig", []string{"joinConfiguration"}},
+	{wellknown.BootstrapGroup, "*ConfigTemplate", []string{"template"}},
+	{wellknown.InfrastructureGroup, "*MachineTemplate", []string{"template"}},
+	{wellknown.InfrastructureGroup, "*MachinePool", []string{"spec"}},
+	{wellknown.InfrastructureGroup, "*MachinePoolTemplate", []string{"template"}},
+	{wellknown.InfrastructureGroup, "*ClusterTemplate", []string{"template"}},
+	{wellknown.InfrastructureGroup, "*Cluster", []string{"controlPlaneEndpoint"}},
+	{wellknown.InfrastructureGroup, "*Cluster", nil},
 	{wellknown.HyperShiftGroup, "NodePool", []string{"clusterName", "release"}},
 	{wellknown.HyperShiftGroup, "HostedCluster", []string{"release", "platform"}},
 	{wellknown.FluxHelmGroup, "HelmRelease", []string{"chart", "sourceRef"}},
@@ -196,10 +190,5 @@ func (t knownType) isWhole(o *model.Object) bool {
 }
 
 func hasNestedKey(v model.Value, wanted string) bool {
-	for key, field := range v.Fields() {
-		if key == wanted || hasNestedKey(field, wanted) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return hasNestedKey(item, wanted) })
+	return v.Any(func(key string, _ model.Value) bool { return key == wanted })
 }

@@ -116,7 +116,7 @@ func (r *editedRoots) addEditsOfKubectl(beforeKeys, afterKeys []string, kustomiz
 	case kubectl.isEmpty():
 		return
 	case kustomize.isOfMap() && kubectl.isOfMap():
-		for _, key := range lists.Distinct(append(keysOf(kubectl.before), keysOf(kubectl.after)...)) {
+		for _, key := range model.Keys(kubectl.before, kubectl.after) {
 			r.addEditsOfKubectl(append(beforeKeys, key), append(afterKeys, key), kustomize.field(key), kubectl.field(key))
 		}
 	case kustomize.isEmpty():
@@ -144,11 +144,4 @@ func (r *editedRoots) addEditsOfItems(beforeKeys, afterKeys []string, kustomize,
 			r.addEditsOfKubectl(append(beforeKeys, strconv.Itoa(i)), append(afterKeys, strconv.Itoa(j)), edit{before[i], item}, edit{kubectlBefore[i], kubectlAfter[j]})
 		}
 	}
-}
-
-func keysOf(v model.Value) (keys []string) {
-	for key := range v.Fields() {
-		keys = append(keys, key)
-	}
-	return keys
 }

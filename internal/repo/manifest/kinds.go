@@ -91,12 +91,6 @@ func IsDeletableNamespace(ref model.Reference) bool {
 	return IsNamespace(ref.GroupKind) && CanDeleteNamespace(ref.Name)
 }
 
-// MakesSecret reports whether a controller turns objects of the kind into a Secret.
-func MakesSecret(gk model.GroupKind) bool { return kinds.MakesSecret(gk) }
-
-// SecretOf returns the Secret that a controller creates from an object, or else the object itself.
-func SecretOf(o *model.Object) model.Reference { return kinds.SecretOf(o) }
-
 // SecretTemplate is the part of a SealedSecret or ExternalSecret that has the shape of its Secret.
 func SecretTemplate(o *model.Object) model.Value {
 	return cmp.Or(o.Find("spec", "target", "template"), o.Find("spec", "template"))
@@ -108,7 +102,7 @@ func SecretMetadata(o *model.Object) model.Value {
 	switch gk := o.GroupKind(); {
 	case gk == Secret:
 		return o.Find("metadata")
-	case !MakesSecret(gk):
+	case !kinds.MakesSecret(gk):
 		return model.Value{}
 	case gk.Kind == "ExternalSecret" && !SecretTemplate(o).Exists():
 		return o.Find("metadata") // Without a template, the operator copies the object's own.
@@ -143,7 +137,7 @@ func ContentOf(gk model.GroupKind) Content {
 	case gk == ClusterTemplate:
 		// It is both the source of a ClusterDeployment and a description of machines.
 		return Definitions | Machines
-	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
+	case gk == ConfigMap, gk == Secret, kinds.MakesSecret(gk):
 		return ConfigMapsAndSecrets
 	case gk == Cluster:
 		return Clusters

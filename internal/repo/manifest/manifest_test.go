@@ -35,7 +35,7 @@ func TestHashSeparatesParts(t *testing.T) {
 func TestEditedLeavesTheOriginal(t *testing.T) {
 	o := object(t, `{spec: {list: [{"a.b": x}]}}`)
 	keys := SplitPath(`spec.list[0]["a.b"]`)
-	edited := EditedCopy(o, func(root *yaml.Node) { SetAt(root, keys, StringNode("y")) })
+	edited := model.EditedCopy(o, func(root *yaml.Node) { SetAt(root, keys, StringNode("y")) })
 	require.Equal(t, "y", ValueAt(edited.Value, keys).Text())
 	require.Equal(t, "x", ValueAt(o.Value, keys).Text())
 }

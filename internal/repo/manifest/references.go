@@ -35,21 +35,15 @@ func References(o *model.Object) []model.Reference {
 
 // appendNestedReferences appends each mapping at or below v, a field of o, that looks like a reference.
 func appendNestedReferences(out []model.Reference, o *model.Object, v model.Value) []model.Reference {
-	switch {
-	case v.IsScalar():
-		return out
-	case o.Group() == wellknown.HyperShiftGroup:
-		// HyperShift's references do not say their kind.
-		out = appendReference(out, ConfigMap, o.Namespace, v.Find("name"))
-		out = appendReference(out, Secret, o.Namespace, v.Find("name"))
-	case v.Find("kind").Exists() && kinds.DescribesMachines(model.RefKind(v)):
-		out = appendReference(out, model.RefKind(v), o.Namespace, v.Find("name"))
-	}
-	for _, field := range v.Fields() {
-		out = appendNestedReferences(out, o, field)
-	}
-	for _, item := range v.Items() {
-		out = appendNestedReferences(out, o, item)
+	for _, part := range v.Walk() {
+		switch {
+		case o.Group() == wellknown.HyperShiftGroup:
+			// HyperShift's references do not say their kind.
+			out = appendReference(out, ConfigMap, o.Namespace, part.Find("name"))
+			out = appendReference(out, Secret, o.Namespace, part.Find("name"))
+		case part.Find("kind").Exists() && kinds.DescribesMachines(model.RefKind(part)):
+			out = appendReference(out, model.RefKind(part), o.Namespace, part.Find("name"))
+		}
 	}
 	return out
 }
@@ -102,4 +96,10 @@ func reachable(edges map[model.Reference][]model.Reference, from []model.Referen
 		}
 	}
 	return seen
+}
+
+// ArgoResource converts an entry of an Application's status.resources.
+func ArgoResource(entry model.Value) model.Reference {
+	kind := model.GroupKind{Group: entry.Get("group").Text(), Kind: entry.Get("kind").Text()}
+	return model.Reference{GroupKind: kind, Namespace: entry.Get("namespace").Text(), Name: entry.Get("name").Text()}
 }

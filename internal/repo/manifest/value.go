@@ -89,24 +89,11 @@ func Decode[T any](v model.Value, into *T) error {
 
 // VisitScalars calls visit for every scalar below v.
 func VisitScalars(v model.Value, visit func(model.Value)) {
-	if v.IsScalar() {
-		visit(v)
+	for _, field := range v.Walk() {
+		if field.IsScalar() {
+			visit(field)
+		}
 	}
-	for _, item := range v.Items() {
-		VisitScalars(item, visit)
-	}
-	for _, field := range v.Fields() {
-		VisitScalars(field, visit)
-	}
-}
-
-// EditedCopy returns a copy of an object after an edit of its YAML nodes. Positions are kept.
-func EditedCopy(o *model.Object, edit func(root *yaml.Node)) *model.Object {
-	root := o.Node()
-	edit(root)
-	out := *o
-	out.Value = model.NewValue(root)
-	return &out
 }
 
 // SetAt puts value at a path of keys and list indexes, or removes that entry if value is nil. It
@@ -229,4 +216,12 @@ func LastKeyWins(v model.Value) model.Value {
 	root := v.Node()
 	drop(root)
 	return model.NewValue(root)
+}
+
+// SetPosition gives a generated tree the position of what it is generated from.
+func SetPosition(n *yaml.Node, line, column int) {
+	n.Line, n.Column = line, column
+	for _, child := range n.Content {
+		SetPosition(child, line, column)
+	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // wrappedNamespaces says what a wrapper (an object that embeds manifests, such as a ManifestWork or a
@@ -24,12 +25,7 @@ type wrappedNamespaces struct {
 // object, and changed is nil for a deleted one. A name may be computed; see IsComputed.
 func DeletedNamespaces(old, changed *model.Object) []string {
 	before, after := namespacesOf(old), namespacesOf(changed)
-	var names []string
-	for _, name := range after.forbidden {
-		if !slices.Contains(before.forbidden, name) {
-			names = append(names, name)
-		}
-	}
+	names := lists.Filter(after.forbidden, func(name string) bool { return !slices.Contains(before.forbidden, name) })
 	// The edit that drops a Namespace may also switch pruning on.
 	for _, name := range before.delivered {
 		pruned := slices.Contains(before.pruned, name) || changed != nil && mayPrune(changed)

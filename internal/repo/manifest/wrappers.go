@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -119,17 +120,7 @@ func hasTemplatedUnit(v model.Value) bool {
 	if isUnitOrSource(v) && !IsWrapper(model.RefKind(v)) {
 		return strings.Contains(Canonical(v), "{{")
 	}
-	for _, field := range v.Fields() {
-		if hasTemplatedUnit(field) {
-			return true
-		}
-	}
-	for _, item := range v.Items() {
-		if hasTemplatedUnit(item) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v.Children(), hasTemplatedUnit)
 }
 
 // valuesAt is model.ValuesAt without the objects that a policy removes instead of delivering them.

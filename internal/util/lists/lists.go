@@ -46,6 +46,39 @@ func FilterMap[S ~[]E, E, T any](list S, f func(E) (T, bool)) []T {
 // FlatMap returns the results of f for all elements, concatenated.
 func FlatMap[S ~[]E, E, T any](list S, f func(E) []T) []T { return slices.Concat(Map(list, f)...) }
 
+// Find returns the first element that matches, or the zero value.
+func Find[S ~[]E, E any](list S, matches func(E) bool) (found E, ok bool) {
+	if i := slices.IndexFunc(list, matches); i >= 0 {
+		return list[i], true
+	}
+	return found, false
+}
+
+// First returns the first element, or the zero value for an empty list.
+func First[S ~[]E, E any](list S) (first E) {
+	if len(list) > 0 {
+		return list[0]
+	}
+	return first
+}
+
+// NonNil returns the list, or an empty one that JSON shows as [].
+func NonNil[E any](list []E) []E {
+	if list == nil {
+		return []E{}
+	}
+	return list
+}
+
+// Set returns a map that is true for each element.
+func Set[S ~[]E, E comparable](list S) map[E]bool {
+	set := make(map[E]bool, len(list))
+	for _, x := range list {
+		set[x] = true
+	}
+	return set
+}
+
 // Distinct returns a new list that has only the first occurrence of each element.
 func Distinct[S ~[]E, E comparable](list S) S {
 	seen := map[E]bool{}
@@ -99,6 +132,11 @@ func JoinAtMost(names []string, limit int) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
 }
 
+// ContainsAny reports whether the list contains one of the wanted elements.
+func ContainsAny[E comparable](list []E, wanted ...E) bool {
+	return slices.ContainsFunc(list, func(x E) bool { return slices.Contains(wanted, x) })
+}
+
 // ContainsFold reports whether the list contains the text, ignoring case.
 func ContainsFold(list []string, text string) bool {
 	return slices.ContainsFunc(list, func(s string) bool { return strings.EqualFold(s, text) })
@@ -125,4 +163,9 @@ func Pointers[E any](list []E) []*E {
 // SortedKeyUnion returns the keys that either map has.
 func SortedKeyUnion[V any](a, b map[string]V) []string {
 	return SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
+}
+
+// Prefixed returns the texts, each with the prefix.
+func Prefixed(prefix string, texts []string) []string {
+	return Map(texts, func(text string) string { return prefix + text })
 }

@@ -91,9 +91,12 @@ func WorkTreeOf(abs string) (top string, found bool) {
 func isRoot(abs string) bool { return filepath.Dir(abs) == abs }
 
 func isLinkToFolder(name string) bool {
-	if link, err := os.Lstat(name); err != nil || link.Mode()&fs.ModeSymlink == 0 {
-		return false
-	}
-	target, err := os.Stat(name)
-	return err == nil && target.IsDir()
+	link, err := os.Lstat(name)
+	return err == nil && link.Mode()&fs.ModeSymlink != 0 && IsDir(name)
+}
+
+// IsDir reports whether a name is that of a folder, or of a link to one.
+func IsDir(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -91,9 +92,5 @@ var NotInFunction = map[string]string{
 // Lookup finds a rule by its current or a former id.
 func Lookup(id string) (model.Meta, bool) {
 	rules := Rules()
-	i := slices.IndexFunc(rules, func(m model.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
-	if i < 0 {
-		return model.Meta{}, false
-	}
-	return rules[i], true
+	return lists.Find(rules, func(m model.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
 }

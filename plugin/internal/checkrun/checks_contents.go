@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // contentSource is a Source that supports --checks.
@@ -56,7 +57,7 @@ func (s Files) contents(ctx context.Context, r reader, first *comparison) (*cont
 	if err != nil {
 		return nil, err
 	}
-	if bases := lists.Filter(s.Base, isFolder); len(bases) > 0 {
+	if bases := lists.Filter(s.Base, realpath.IsDir); len(bases) > 0 {
 		all.folders = r.pairWithBaseFolders(bases)
 	}
 	if len(all.folders) == 0 {

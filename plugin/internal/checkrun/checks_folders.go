@@ -2,11 +2,11 @@ package checkrun
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -73,7 +73,7 @@ func (r reader) repositories(ctx context.Context) ([]folder, error) {
 		}
 		if root, err := source.Repository(ctx, name); err == nil {
 			roots = append(roots, root)
-		} else if isFolder(name) {
+		} else if realpath.IsDir(name) {
 			out = append(out, r.newFolder(onDisk(name)))
 		}
 	}
@@ -111,7 +111,7 @@ func (r reader) repository(ctx context.Context, root string) (folder, error) {
 // pairWithBaseFolders pairs the named folders with those of --base, in order.
 func (r reader) pairWithBaseFolders(bases []string) []folder {
 	var out []folder
-	for i, name := range lists.Filter(r.inputs(), isFolder) {
+	for i, name := range lists.Filter(r.inputs(), realpath.IsDir) {
 		f := r.newFolder(onDisk(name))
 		if i < len(bases) {
 			f.base = onDisk(bases[i])
@@ -143,8 +143,3 @@ func (r reader) newFolder(head folderSide) folder {
 }
 
 func onDisk(dir string) folderSide { return folderSide{tree: revision.Directory(dir), root: dir} }
-
-func isFolder(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
-}

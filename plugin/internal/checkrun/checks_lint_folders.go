@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -90,7 +91,7 @@ func (r reader) lintFolder(dir string) ([]*modulelint.Module, error) {
 
 // holdsNoModule reports whether the error of linting a path only says that no pool module is there.
 func holdsNoModule(dir string, err error) bool {
-	if err != nil && !isFolder(dir) {
+	if err != nil && !realpath.IsDir(dir) {
 		return true
 	}
 	if _, isNotPool := errors.AsType[modulelint.NoPoolError](err); isNotPool {

@@ -21,7 +21,7 @@ func ReadsKind(gk model.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
 		return true
-	case kinds.IsHost(gk), capacity.IsCountedKind(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
+	case kinds.IsHost(gk), capacity.IsCountedKind(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), kinds.MakesSecret(gk):
 		return true
 	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.IsInstallerKind(gk):
 		return true

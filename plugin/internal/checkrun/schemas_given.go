@@ -112,13 +112,13 @@ func (s crdSource) read(ctx context.Context) ([]*model.Object, error) {
 
 	all, err := source.Load(ctx, source.Options{
 		Filenames: []string{s.path}, Revision: s.revision, Recursive: true,
-		Kinds: func(gk model.GroupKind) bool { return gk == crd.Kind },
+		Kinds: func(gk model.GroupKind) bool { return gk == model.CRDKind },
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", s.origin, err)
 	}
 
-	found := lists.Filter(all.Every(crd.Kind), func(d *model.Object) bool { return crd.AffectsMachines(crd.DefinedKind(d)) })
+	found := lists.Filter(all.Every(model.CRDKind), func(d *model.Object) bool { return crd.AffectsMachines(crd.DefinedKind(d)) })
 	if len(found) == 0 {
 		return nil, fmt.Errorf("%s %s contains no CRD of Cluster API, its providers or HyperShift: export them with kubectl get crds -o yaml", s.origin, s.path)
 	}

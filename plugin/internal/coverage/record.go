@@ -118,12 +118,7 @@ func (r Record) Notes() []model.NotEvaluated {
 }
 
 func (r Record) find(check Check) (entry Entry, requested bool) {
-	for _, e := range r {
-		if e.Check == check {
-			return e, true
-		}
-	}
-	return Entry{}, false
+	return lists.Find(r, func(e Entry) bool { return e.Check == check })
 }
 
 // ExaminedNothing reports whether a requested check examined nothing.

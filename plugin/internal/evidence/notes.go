@@ -36,7 +36,7 @@ func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.Not
 	}
 
 	for _, n := range notes {
-		if urgencyOf(n) == needsAttention || unknown[objectKey(n.Object)] {
+		if urgencyOf(n) == needsAttention || unknown[n.Object.Key()] {
 			shown = append(shown, n)
 		} else {
 			routine = append(routine, n)
@@ -74,16 +74,9 @@ func NotInFindings(notes []model.NotEvaluated, findings []*model.Finding, format
 		if f.RepeatedNote == "" || f.Suppressed != nil {
 			continue
 		}
-		repeated[noteKey{object: objectKey(f.Object), because: f.RepeatedNote}] = true
+		repeated[noteKey{object: f.Object.Key(), because: f.RepeatedNote}] = true
 		repeated[noteKey{because: f.RepeatedNote}] = true
 		repeated[noteKey{because: formatPosition(f.Position) + ": " + f.RepeatedNote}] = true
 	}
-	return lists.Filter(notes, func(n model.NotEvaluated) bool { return !repeated[noteKey{objectKey(n.Object), n.Because}] })
-}
-
-func objectKey(o *model.ObjectRef) model.ObjectRef {
-	if o == nil {
-		return model.ObjectRef{}
-	}
-	return model.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+	return lists.Filter(notes, func(n model.NotEvaluated) bool { return !repeated[noteKey{n.Object.Key(), n.Because}] })
 }

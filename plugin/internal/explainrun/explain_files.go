@@ -129,9 +129,9 @@ func assignFindings(explained explanation, aboutNoPool []model.Finding) {
 
 // clusterKindByPoolKind has the kind that a pool's spec.clusterName refers to.
 var clusterKindByPoolKind = map[model.GroupKind]model.GroupKind{
-	nodepool.NodePoolKind:       nodepool.HostedClusterKind,
-	pools.MachineDeploymentKind: pools.ClusterKind,
-	pools.MachinePoolKind:       pools.ClusterKind,
+	model.NodePoolKind:          nodepool.HostedClusterKind,
+	model.MachineDeploymentKind: model.ClusterKind,
+	model.MachinePoolKind:       model.ClusterKind,
 }
 
 // markDuplicates labels pools and clusters with their source, if their name or that of their cluster is

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -51,7 +50,7 @@ func noPoolsError(sc scope, search namespaceSearch) error {
 // incompleteDumpHint says what to add to a dump that has Machines, MachineSets or a Cluster, but no
 // pool.
 func incompleteDumpHint(s *model.Snapshot) string {
-	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind} {
+	for _, gk := range []model.GroupKind{model.MachineDeploymentKind, model.MachineSetKind, machineKind} {
 		for _, o := range s.List(gk, "") {
 			if _, ok := nodepool.Owner(o); ok {
 				return " " + missingNodePoolMessage(o)
@@ -59,7 +58,7 @@ func incompleteDumpHint(s *model.Snapshot) string {
 		}
 	}
 
-	for _, gk := range []model.GroupKind{machineKind, nodepool.MachineSetKind} {
+	for _, gk := range []model.GroupKind{machineKind, model.MachineSetKind} {
 		for _, o := range s.List(gk, "") {
 			if !provablyHasNoPool(s, o) {
 				return fmt.Sprintf(" %ss are explained together with their pools. To add the pools, run: %s", gk.Kind, dumpCommand(o))
@@ -67,7 +66,7 @@ func incompleteDumpHint(s *model.Snapshot) string {
 		}
 	}
 
-	for _, cluster := range s.List(pools.ClusterKind, "") {
+	for _, cluster := range s.List(model.ClusterKind, "") {
 		if isFromAPIServer(cluster) {
 			return clusterWithoutPoolsHint(s, cluster)
 		}
@@ -79,7 +78,7 @@ func incompleteDumpHint(s *model.Snapshot) string {
 // standalone MachineSets or Machines instead.
 func clusterWithoutPoolsHint(s *model.Snapshot, cluster *model.Object) string {
 	hint := " For the health of the Cluster itself, name cluster/" + cluster.Name + "."
-	standalone := slices.Concat(s.List(nodepool.MachineSetKind, cluster.Namespace), s.List(machineKind, cluster.Namespace))
+	standalone := slices.Concat(s.List(model.MachineSetKind, cluster.Namespace), s.List(machineKind, cluster.Namespace))
 	if slices.ContainsFunc(standalone, func(o *model.Object) bool { return clusterNameOf(o) == cluster.Name }) {
 		return hint
 	}
@@ -93,7 +92,7 @@ func provablyHasNoPool(s *model.Snapshot, o *model.Object) bool {
 	if root == nil {
 		return false
 	}
-	return root.GroupKind() == nodepool.MachineSetKind || ownership.IsFromCluster(root)
+	return root.GroupKind() == model.MachineSetKind || ownership.IsFromCluster(root)
 }
 
 // dumpCommand returns the command that saves the Cluster API objects in an object's namespace.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -48,7 +47,7 @@ func placeSearchedFor(req *Request, part poolname.Part) (where, hint string) {
 // objectsNaming returns the objects in which the name of a part can be found.
 func objectsNaming(s *model.Snapshot, part poolname.Part) []*model.Object {
 	if part.Kind == poolname.Node {
-		return slices.Concat(s.List(machineKind, ""), s.List(pools.MachinePoolKind, ""))
+		return slices.Concat(s.List(machineKind, ""), s.List(model.MachinePoolKind, ""))
 	}
 	return s.List(kindOfPart(part), "")
 }

@@ -75,7 +75,7 @@ func selectedClusters(q query, s *model.Snapshot) (fully, partly []*model.Object
 	hasSelectors := q.matchesSelectors != nil
 	q.matchesSelectors = nil
 
-	for _, cluster := range s.List(pools.ClusterKind, "") {
+	for _, cluster := range s.List(model.ClusterKind, "") {
 		if pools.Hosted(cluster) || !q.passesFilters(cluster, cluster.Name) {
 			continue
 		}

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
@@ -16,7 +14,7 @@ import (
 
 // poolRefusal finds a list of pools or Clusters that the API server refused to the user.
 func poolRefusal(s *model.Snapshot) (model.Problem, bool) {
-	return live.Refusal(s, nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind)
+	return live.Refusal(s, model.NodePoolKind, model.ClusterKind, model.MachineDeploymentKind)
 }
 
 // checkPoolsAreReadable fails if no pool was found only because the user may not list them.
@@ -26,7 +24,7 @@ func checkPoolsAreReadable(sc scope) error {
 		return nil
 	}
 	// A user of HyperShift needs no access to Cluster API's kinds, so an empty list of NodePools is an answer.
-	if sc.snapshot.Complete(nodepool.NodePoolKind, sc.query.namespace) { // All NodePools were listed.
+	if sc.snapshot.Complete(model.NodePoolKind, sc.query.namespace) { // All NodePools were listed.
 		return nil
 	}
 	return fmt.Errorf("no pool can be read: %s: %s", refusal.Message, refusal.How)
@@ -67,7 +65,7 @@ func refusalsHidingPools(s *model.Snapshot) []model.Problem {
 // HidesPools reports whether pools may be missing if a kind cannot be read.
 func HidesPools(kind model.GroupKind) bool {
 	switch kind {
-	case nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
+	case model.NodePoolKind, model.ClusterKind, model.MachineDeploymentKind, model.MachinePoolKind:
 		return true
 	}
 	isManagedControlPlane := kind.Group == wellknown.InfrastructureGroup && kinds.NamedLikeControlPlane(kind.Kind)

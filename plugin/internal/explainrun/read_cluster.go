@@ -91,7 +91,7 @@ func namespacesWithOwningNodePools(ctx context.Context, c *source.Cluster, sc sc
 		return nil, nil
 	}
 
-	deployments, err := live.ListKind(ctx, c, nodepool.MachineDeploymentKind, namespace)
+	deployments, err := live.ListKind(ctx, c, model.MachineDeploymentKind, namespace)
 	if err != nil {
 		return nil, err
 	}

@@ -170,7 +170,7 @@ func readInstallations(ctx context.Context, c *source.Cluster, upgrades []Upgrad
 	}
 
 	installed := lists.FlatMap(upgrades, func(u Upgrade) []model.Reference { return install.DefaultObjects(u.Controller) })
-	needed := lists.Filter(installed, func(r model.Reference) bool { return r.GroupKind == install.DeploymentKind })
+	needed := lists.Filter(installed, func(r model.Reference) bool { return r.GroupKind == model.DeploymentKind })
 	deployments, err := live.GetObjects(ctx, c, needed)
 	if err != nil {
 		return nil, err

@@ -68,7 +68,7 @@ func readDump(ctx context.Context, opts source.Options) (*model.Snapshot, covera
 // checkSingleManagementCluster fails if two dumps have a pool or cluster of the same name with
 // different UIDs, because their objects would be mixed up.
 func checkSingleManagementCluster(s *model.Snapshot) error {
-	poolAndClusterKinds := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
+	poolAndClusterKinds := []model.GroupKind{model.NodePoolKind, nodepool.HostedClusterKind, model.ClusterKind}
 	for _, r := range s.Repeats() {
 		if !slices.Contains(poolAndClusterKinds, r.Kept.GroupKind()) || !haveDifferentUIDs(r.Kept, r.Dropped) {
 			continue

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
@@ -33,7 +32,7 @@ func finalReport(req *Request, explained explanation) (finishedReport, error) {
 	assessNamedMachines(shown)
 	secrets := judgeNamedSecrets(shown)
 	if len(secrets) > 0 {
-		shown = shown.keepPools(func(o *model.Object) bool { return o.GroupKind() != nodepool.NodePoolKind })
+		shown = shown.keepPools(func(o *model.Object) bool { return o.GroupKind() != model.NodePoolKind })
 	}
 
 	doc := buildReport(req, shown)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -24,7 +23,7 @@ const maxStandaloneNames = 5
 // and another for such Machines.
 func standaloneNotes(sc scope) []model.NotEvaluated {
 	var notes []model.NotEvaluated
-	for _, kind := range []model.GroupKind{nodepool.MachineSetKind, machineKind} {
+	for _, kind := range []model.GroupKind{model.MachineSetKind, machineKind} {
 		found := lists.Filter(sc.snapshot.List(kind, sc.query.namespace), func(o *model.Object) bool {
 			return isStandalone(o) && asksAboutClusterOf(sc, o)
 		})
@@ -57,7 +56,7 @@ var ownerNameLabels = []string{
 // isStandalone reports whether a MachineSet or Machine has no owner but its Cluster.
 func isStandalone(o *model.Object) bool {
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
-		if owner.Find("kind").Text() != pools.ClusterKind.Kind {
+		if owner.Find("kind").Text() != model.ClusterKind.Kind {
 			return false
 		}
 	}
@@ -85,7 +84,7 @@ func standaloneRoot(s *model.Snapshot, o *model.Object) *model.Object {
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
 		set, found := s.Get(model.RefKind(owner), o.Namespace, owner.Find("name").Text())
-		if found && set.GroupKind() == nodepool.MachineSetKind && isStandalone(set) {
+		if found && set.GroupKind() == model.MachineSetKind && isStandalone(set) {
 			return set
 		}
 	}

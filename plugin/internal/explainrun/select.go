@@ -68,7 +68,7 @@ func findPools(req *Request, s *model.Snapshot, fleet *nodepool.Fleet) poolSet {
 	// Objects that only serve a diagnosis are no pools, and nor is the MachineDeployment of a NodePool.
 	isNotClusterAPIPool := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
 	return poolSet{
-		nodePools: s.List(nodepool.NodePoolKind, ""),
+		nodePools: s.List(model.NodePoolKind, ""),
 		clusterAPIPools: pools.Find(pools.Input{
 			Snapshot:    withTopologyPools(s),
 			Now:         req.Parameters.Now,

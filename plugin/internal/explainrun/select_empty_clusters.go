@@ -54,16 +54,16 @@ func findDeletedClusters(sc scope, all poolSet) []*model.Object {
 // of a HostedCluster.
 func listClusters(sc scope) []*model.Object {
 	namespace := sc.query.namespace
-	standalone := lists.Filter(sc.snapshot.List(pools.ClusterKind, namespace), func(o *model.Object) bool { return !pools.Hosted(o) })
+	standalone := lists.Filter(sc.snapshot.List(model.ClusterKind, namespace), func(o *model.Object) bool { return !pools.Hosted(o) })
 	return slices.Concat(standalone, sc.snapshot.List(nodepool.HostedClusterKind, namespace))
 }
 
 // selectsAllPoolsOf reports whether a name would select every pool that the cluster creates.
 func selectsAllPoolsOf(n poolname.Ref, cluster *model.Object) bool {
 	// Test with an imaginary pool whose name is invalid, so that only its cluster can select it.
-	future := poolname.Pool{Kind: pools.MachineDeploymentKind.Kind, Namespace: cluster.Namespace, Cluster: cluster.Name, Name: "/"}
+	future := poolname.Pool{Kind: model.MachineDeploymentKind.Kind, Namespace: cluster.Namespace, Cluster: cluster.Name, Name: "/"}
 	if cluster.GroupKind() == nodepool.HostedClusterKind {
-		future.Kind = nodepool.NodePoolKind.Kind
+		future.Kind = model.NodePoolKind.Kind
 	}
 
 	resolved, selects := n.Resolve([]poolname.Pool{future})

@@ -93,10 +93,7 @@ func isNameNotControlPlaneKind(word string, all []poolname.Pool) bool {
 }
 
 func describePools(all poolSet) []poolname.Pool {
-	var out []poolname.Pool
-	for _, o := range all.nodePools {
-		out = append(out, poolname.Of(o, hostedClusterOf(o)))
-	}
+	out := lists.Map(all.nodePools, func(o *model.Object) poolname.Pool { return poolname.Of(o, hostedClusterOf(o)) })
 	for _, p := range all.clusterAPIPools {
 		out = append(out, poolname.Of(p.Object, p.Cluster))
 	}
@@ -109,7 +106,7 @@ func namedDeployments(s *model.Snapshot, namespace string, n poolname.Ref) []*mo
 	if n.Kind != "machinedeployment" || n.Name == "" {
 		return nil
 	}
-	return lists.Filter(s.List(nodepool.MachineDeploymentKind, namespace), func(o *model.Object) bool {
+	return lists.Filter(s.List(model.MachineDeploymentKind, namespace), func(o *model.Object) bool {
 		_, hosted := nodepool.Owner(o)
 		return hosted && n.Selects(poolname.Of(o, ""))
 	})

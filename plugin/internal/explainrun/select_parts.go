@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-var machineKind = model.GroupKind{Group: pools.ClusterKind.Group, Kind: poolname.Machine}
+var machineKind = model.GroupKind{Group: model.ClusterKind.Group, Kind: poolname.Machine}
 
 // namedParts are the parts of a query: the Machines and Secrets that the user named instead of a pool.
 type namedParts struct {
@@ -147,8 +147,8 @@ func (f partFinder) poolOf(o *model.Object) *model.Object {
 
 // poolLabels name the pool of a Machine whose owners are not in the input.
 var poolLabels = map[string]model.GroupKind{
-	wellknown.MachineDeploymentNameLabel: pools.MachineDeploymentKind,
-	wellknown.MachinePoolNameLabel:       pools.MachinePoolKind,
+	wellknown.MachineDeploymentNameLabel: model.MachineDeploymentKind,
+	wellknown.MachinePoolNameLabel:       model.MachinePoolKind,
 }
 
 // withOwners lists a Machine, its owners, theirs, and then the pool that its labels name.

@@ -6,7 +6,6 @@ import (
 
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -16,14 +15,14 @@ import (
 // real pools get names with a random suffix, and their templates from the ClusterClass.
 func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 	clustersWithPools := map[model.Reference]bool{}
-	for _, o := range s.List(pools.MachineDeploymentKind, "") {
+	for _, o := range s.List(model.MachineDeploymentKind, "") {
 		if _, owned := o.Label(wellknown.TopologyOwnedLabel); owned {
-			clustersWithPools[model.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
+			clustersWithPools[model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
 		}
 	}
 
 	var placeholders []*model.Object
-	for _, cluster := range s.List(pools.ClusterKind, "") {
+	for _, cluster := range s.List(model.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
 		hasPools := clustersWithPools[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
 		isManifest := cluster.Rendered()
@@ -33,10 +32,10 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 
 		placeholders = append(placeholders, placeholderPool(cluster, controlPlaneKind(s, cluster), topology.Find("controlPlane"), ""))
 		for _, entry := range topology.Find("workers", "machineDeployments").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, pools.MachineDeploymentKind, entry, wellknown.TopologyDeploymentNameLabel))
+			placeholders = append(placeholders, placeholderPool(cluster, model.MachineDeploymentKind, entry, wellknown.TopologyDeploymentNameLabel))
 		}
 		for _, entry := range topology.Find("workers", "machinePools").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, pools.MachinePoolKind, entry, wellknown.TopologyPoolNameLabel))
+			placeholders = append(placeholders, placeholderPool(cluster, model.MachinePoolKind, entry, wellknown.TopologyPoolNameLabel))
 		}
 	}
 	if len(placeholders) == 0 {
@@ -47,7 +46,7 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 
 // controlPlaneKind returns the kind that the ClusterClass uses, or ControlPlane if the input lacks the class.
 func controlPlaneKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
-	gk := model.GroupKind{Group: pools.KubeadmPlaneKind.Group, Kind: "ControlPlane"}
+	gk := model.GroupKind{Group: model.KubeadmControlPlaneKind.Group, Kind: "ControlPlane"}
 	ref := model.ClassOf(cluster)
 	if class, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		controlPlane := class.Find("spec", "controlPlane")

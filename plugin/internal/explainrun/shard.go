@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -85,7 +84,7 @@ func readShard(ctx context.Context, c *source.Cluster, shard explain.Shard, name
 		return nil, nil, err
 	}
 	hostedClusters := clusters.Objects(nodepool.HostedClusterKind)
-	candidates := slices.Concat(hostedClusters, clusters.Objects(pools.ClusterKind))
+	candidates := slices.Concat(hostedClusters, clusters.Objects(model.ClusterKind))
 
 	filter := newShardFilter(shard, hostedClusters)
 	filter.knownClusters = map[types.NamespacedName]bool{}

@@ -87,8 +87,7 @@ func (t *tracker) keepRelatedObjects(listed, read *model.Snapshot) []*model.Obje
 		return nil
 	}
 	added := lists.Filter(read.All(), func(o *model.Object) bool {
-		_, known := listed.Get(o.GroupKind(), o.Namespace, o.Name)
-		return !known
+		return listed.Find(o.Reference()) == nil
 	})
 	for _, o := range added {
 		t.relatedObjects[o.Reference()] = o

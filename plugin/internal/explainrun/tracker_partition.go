@@ -35,9 +35,9 @@ func partitionByCluster(snapshot *model.Snapshot) *clusterPartition {
 		known:        map[clusterKey]bool{},
 		byNamespace:  map[string][]clusterKey{},
 	}
-	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
+	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, model.NodePoolKind, model.ClusterKind} {
 		for _, o := range snapshot.List(kind, "") {
-			if kind == pools.ClusterKind && pools.Hosted(o) {
+			if kind == model.ClusterKind && pools.Hosted(o) {
 				continue // HyperShift made this Cluster for a HostedCluster, which has the key.
 			}
 			if key := p.keyOf(o); !p.known[key] {
@@ -53,7 +53,7 @@ func partitionByCluster(snapshot *model.Snapshot) *clusterPartition {
 func (p *clusterPartition) keyOf(o *model.Object) clusterKey {
 	keyIfControlPlaneNamespace := clusterKey{namespace: o.Namespace}
 	switch kind := o.GroupKind(); {
-	case kind == nodepool.NodePoolKind:
+	case kind == model.NodePoolKind:
 		return clusterKey{namespace: live.ControlPlaneNamespace(o)}
 	case kind == nodepool.HostedClusterKind:
 		return clusterKey{namespace: nodepool.ControlPlaneNamespace(o.Namespace, o.Name)}
@@ -83,7 +83,7 @@ func (p *clusterPartition) belongsToOther(o *model.Object, selected map[clusterK
 // Clusters and HostedClusters to assign the other objects.
 func (p *clusterPartition) canOmit(o *model.Object, selected map[clusterKey]bool) bool {
 	kind := o.GroupKind()
-	return kind != pools.ClusterKind && kind != nodepool.HostedClusterKind && p.belongsToOther(o, selected)
+	return kind != model.ClusterKind && kind != nodepool.HostedClusterKind && p.belongsToOther(o, selected)
 }
 
 // batchObjects is about how many objects are evaluated at once.

@@ -100,7 +100,7 @@ func (s *staleness) markForNamespaceWithoutPools(c source.Change) {
 // markForSharedObject marks what an object of no known cluster can affect, apart from the clusters in its
 // own namespace.
 func (s *staleness) markForSharedObject(kind model.GroupKind, owner clusterKey) {
-	if kind == install.DeploymentKind || install.IsInstallerKind(kind) {
+	if kind == model.DeploymentKind || install.IsInstallerKind(kind) {
 		s.allStale = true // A controller serves every namespace.
 		return
 	}

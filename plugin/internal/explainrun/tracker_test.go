@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -106,7 +105,7 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	require.NotEqual(t, first.Namespace, last.Namespace)
 	assert.Subset(t, tr.staleClusters(change(model.GroupKind{Kind: "ClusterClass"}, last.Namespace)).staleKeys, own)
 	assert.NotSubset(t, tr.staleClusters(change(model.GroupKind{Kind: "Event"}, last.Namespace)).staleKeys, own)
-	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).allStale)
+	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: model.DeploymentKind, Namespace: last.Namespace}}}).allStale)
 	first.Health, first.Due = health.Healthy, tr.req.Now
 	assert.Equal(t, own, tr.staleClusters(nil).staleKeys)
 }

@@ -32,7 +32,7 @@ func (p *Plan) findUnlistedPools(o *inventoryOwner, livePools []*model.Object, d
 	}
 	for _, pool := range inventory.OwnedPoolsOf(o.Object, livePools) {
 		ref := pool.Reference()
-		if !kinds.OwnsMachines(ref.GroupKind) || contains(desired, ref) || isRemoved(ref) {
+		if !kinds.OwnsMachines(ref.GroupKind) || desired.Find(ref) != nil || isRemoved(ref) {
 			continue
 		}
 		if slices.ContainsFunc(inventory.OwnerReferences(pool), mayBePruned) {

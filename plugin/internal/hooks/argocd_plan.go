@@ -38,7 +38,7 @@ func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*P
 	// those inventories are read too. A child that stays is checked by its own PreSync hook.
 	desired := plan.Desired()
 	plan.NotEvaluated = slices.Concat(maskedSSHKeyNotes(slices.Concat(objects, unusedSecrets)), nestedReleaseNotes(desired, appliesOtherObjects))
-	isPrunedChild := func(ref model.Reference) bool { return isApplicationOrSet(ref) && !contains(desired, ref) }
+	isPrunedChild := func(ref model.Reference) bool { return isApplicationOrSet(ref) && desired.Find(ref) == nil }
 	plan.owners, err = readInventoryOwners(ctx, read, app, isPrunedChild)
 	return plan, err
 }

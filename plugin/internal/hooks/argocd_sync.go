@@ -92,8 +92,8 @@ type application struct {
 }
 
 type operationState struct {
-	Phase, StartedAt string
-	Operation        struct {
+	Phase     string
+	Operation struct {
 		Sync struct {
 			Prune                  bool
 			Manifests, SyncOptions []string

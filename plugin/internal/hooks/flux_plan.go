@@ -34,7 +34,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		plan.unchangedUnits[u.ID] = !readsArtifact && sources.isUpToDate(u.Definition.Object, desired)
 		if u.Kind == manifest.HelmRelease.Kind {
 			for _, ref := range append(valuesFromRefs(u.Definition.Object), SourceOf(u.Definition.Object)) {
-				plan.uneditedInputs[ref] = contains(desired, ref) && !sources.differsFromLive(ref, desired)
+				plan.uneditedInputs[ref] = desired.Find(ref) != nil && !sources.differsFromLive(ref, desired)
 			}
 		}
 	}
@@ -110,12 +110,7 @@ func (p *Plan) dropIdleReleases() {
 }
 
 func (p *Plan) liveCounterpart(u *render.Unit) (*inventoryOwner, bool) {
-	for _, owner := range p.owners {
-		if unitID(owner.Object) == u.ID {
-			return owner, true
-		}
-	}
-	return nil, false
+	return lists.Find(p.owners, func(owner *inventoryOwner) bool { return unitID(owner.Object) == u.ID })
 }
 
 // staysIdle reports whether helm-controller has nothing to do for a HelmRelease whose spec and values

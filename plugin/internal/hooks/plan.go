@@ -122,7 +122,7 @@ func (p *Plan) appliedUnits(liveByRef map[model.Reference]*model.Object, desired
 				continue
 			}
 			unit.Objects = append(unit.Objects, &render.Object{Object: object})
-			if !contains(desired, ref) {
+			if desired.Find(ref) == nil {
 				// Record who prunes the object, so that approving that owner's change approves the deletion.
 				object.Origin.Unit = unit.Key()
 			}
@@ -150,7 +150,7 @@ func (p *Plan) appliedDigest(applied *render.Unit) string {
 func unmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, inInventories *model.Snapshot) []*model.Object {
 	var pools []*model.Object
 	for _, o := range prunable {
-		if kinds.IsMachineAPIGroup(o.Group()) && !isCreatedByClusterAPI(o) && !contains(inInventories, o.Reference()) {
+		if kinds.IsMachineAPIGroup(o.Group()) && !isCreatedByClusterAPI(o) && inInventories.Find(o.Reference()) == nil {
 			pools = append(pools, liveByRef[o.Reference()])
 		}
 	}
@@ -159,9 +159,4 @@ func unmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*mod
 
 func unitID(o *model.Object) render.ID {
 	return render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-}
-
-func contains(s *model.Snapshot, ref model.Reference) bool {
-	_, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	return found
 }

@@ -33,7 +33,7 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		removed = append(removed, p.removedFrom(owner, rendered)...)
 	}
 	for _, pool := range inventory.CascadeDeleted(removed, livePools) {
-		if !contains(desired, pool.Reference()) && !isCreatedByClusterAPI(pool) {
+		if desired.Find(pool.Reference()) == nil && !isCreatedByClusterAPI(pool) {
 			removed = append(removed, pool.Reference())
 		}
 	}

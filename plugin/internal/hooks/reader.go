@@ -29,8 +29,7 @@ func NewReader(cluster *source.Cluster) Reader {
 			if len(found.Problems()) > 0 {
 				return nil, forbiddenWithAdvice(ref)
 			}
-			object, _ := found.Get(ref.GroupKind, ref.Namespace, ref.Name)
-			return object, nil
+			return found.Find(ref), nil
 		})
 	}
 }

@@ -167,7 +167,7 @@ func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.
 		case gk == manifest.Secret: // Its values are never read.
 		case gk == InputProviderKind, kinds.AnyHasKind(machineKinds, gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
-		case related.WhyMachineRelated(object.Reference(), manifest.SecretOf(object)) != "":
+		case related.WhyMachineRelated(object.Reference(), kinds.SecretOf(object)) != "":
 			out = append(out, object.Reference())
 		}
 	}

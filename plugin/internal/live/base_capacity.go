@@ -13,9 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// capacityNoteID is the id of the note that a report gets if hosts or IP pools cannot be read.
-const capacityNoteID = capacity.NoteID
-
 // addCapacity adds to r the bare-metal hosts and IP pools from which the desired machines are supplied.
 // A rollout that creates a machine before it deletes one stalls if no host or address is free. They are
 // found by following references, for example:
@@ -25,7 +22,7 @@ const capacityNoteID = capacity.NoteID
 // A forbidden read is no error, and only causes a note.
 func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) error {
 	live := r.Snapshot()
-	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacityNoteID)
+	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacity.NoteID)
 	if err != nil {
 		return err
 	}
@@ -78,7 +75,7 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listedKinds ma
 
 	var out []source.Listing
 	for _, r := range source.CheckResources() {
-		isCapacityKind := r.Evidence == capacityNoteID // Each kind names the note for a failure to read it.
+		isCapacityKind := r.Evidence == capacity.NoteID // Each kind names the note for a failure to read it.
 		if !isCapacityKind || listedKinds[r.Kind] || len(namespaces[r.Kind]) == 0 {
 			continue
 		}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -100,7 +99,7 @@ func appendLiveObjects(ctx context.Context, c *source.Cluster, running []*model.
 func (n *listNeeds) addControllerChanges(changes []advisory.Change) {
 	for _, c := range changes {
 		n.allNamespaces = true
-		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {
+		if c.Controller.ManagesAny([]string{model.NodePoolKind.Kind}) {
 			n.hasNodePools = true
 		} else {
 			n.hasClusterAPI = true

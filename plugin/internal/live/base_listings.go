@@ -45,7 +45,7 @@ func listNeedsOf(desired *model.Snapshot) *listNeeds {
 
 func (n *listNeeds) add(o *model.Object) {
 	switch gk := o.GroupKind(); {
-	case gk == nodepool.NodePoolKind:
+	case gk == model.NodePoolKind:
 		n.addHostedCluster(o.Namespace, o.Get("spec", "clusterName").Text())
 	case gk == nodepool.HostedClusterKind:
 		n.addHostedCluster(o.Namespace, o.Name)
@@ -72,8 +72,7 @@ func (n *listNeeds) addHostedCluster(namespace, cluster string) {
 // A template does not show that a ClusterClass refers to it, nor a ConfigMap that it configures a NodePool.
 func (n *listNeeds) addUsers(desired, listed *model.Snapshot) (needsMore bool) {
 	isDesired := func(ref model.Reference) bool {
-		_, found := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		return found
+		return desired.Find(ref) != nil
 	}
 	usesManifest := func(class *model.Object) bool { return slices.ContainsFunc(manifest.References(class), isDesired) }
 	hasAllClusters := listed.Complete(manifest.Cluster, "")
@@ -82,7 +81,7 @@ func (n *listNeeds) addUsers(desired, listed *model.Snapshot) (needsMore bool) {
 	}
 
 	if n.looksForNodePools() {
-		for _, pool := range listed.List(nodepool.NodePoolKind, "") {
+		for _, pool := range listed.List(model.NodePoolKind, "") {
 			if slices.Contains(n.hostedNamespaces, pool.Namespace) {
 				n.add(pool)
 				needsMore = true

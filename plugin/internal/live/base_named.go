@@ -27,15 +27,12 @@ func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot,
 	// Whether such a pool rolls shows without the templates that the change leaves alone. They only tell whether
 	// new machines can start. The verdict of a MachinePool, however, depends on its infrastructure.
 	isUneditedPart := isPartOfLive(func(o *model.Object) bool {
-		return kinds.HasVerdict(o.GroupKind()) && o.GroupKind() != pools.MachinePoolKind
+		return kinds.HasVerdict(o.GroupKind()) && o.GroupKind() != model.MachinePoolKind
 	})
 	// No rule needs what HyperShift generates for a hosted cluster.
 	isGenerated := isPartOfLive(pools.Hosted)
 
-	isNamed := make(map[model.Reference]bool, len(named))
-	for _, ref := range named {
-		isNamed[ref] = true
-	}
+	isNamed := lists.Set(named)
 	named = slices.Concat(named, lists.Filter(forAdvisories, func(ref model.Reference) bool { return !isNamed[ref] }))
 
 	noteID := func(ref model.Reference) string {

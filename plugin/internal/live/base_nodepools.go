@@ -15,7 +15,7 @@ import (
 // readDeployedNodePoolConfig reads the machine templates and SSH keys that NodePools really run with,
 // which may differ from their specs. A forbidden read only makes some verdicts unknown.
 func readDeployedNodePoolConfig(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
-	if len(r.Objects(nodepool.NodePoolKind)) == 0 {
+	if len(r.Objects(model.NodePoolKind)) == 0 {
 		return nil, nil
 	}
 

@@ -21,12 +21,12 @@ func planMachineSearch(ctx context.Context, c *source.Cluster, firstRound *sourc
 
 	// If NodePools may not be listed, the Clusters that HyperShift created lead to their machines.
 	listed := firstRound.Snapshot()
-	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
+	includeHosted := wasRefused(listed, model.NodePoolKind)
 	namespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(firstRound, includeHosted))
 
 	// Any requested namespace may have machines if Clusters may not be listed. The same holds for a shard,
 	// which requests only the namespaces of its clusters.
-	if isSharded || wasRefused(listed, pools.ClusterKind) {
+	if isSharded || wasRefused(listed, model.ClusterKind) {
 		namespaces = append(namespaces, requested...)
 	}
 
@@ -48,7 +48,7 @@ func planMachineSearch(ctx context.Context, c *source.Cluster, firstRound *sourc
 
 // nodePoolControlPlanes returns the control-plane namespaces of the NodePools, sorted.
 func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string {
-	nodePools := r.Objects(nodepool.NodePoolKind)
+	nodePools := r.Objects(model.NodePoolKind)
 	if inShard != nil {
 		nodePools = lists.Filter(nodePools, inShard)
 	}
@@ -62,7 +62,7 @@ func ControlPlaneNamespace(nodePool *model.Object) string {
 
 // clusterNamespaces returns the namespaces of Clusters, optionally with those that HyperShift created.
 func clusterNamespaces(r *source.Reading, includeHosted bool) []string {
-	return namespacesOf(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return includeHosted || !pools.Hosted(o) }))
+	return namespacesOf(lists.Filter(r.Objects(model.ClusterKind), func(o *model.Object) bool { return includeHosted || !pools.Hosted(o) }))
 }
 
 // otherPoolNamespaces looks for pools without a Cluster wherever the request has led to no machines so far.
@@ -83,7 +83,7 @@ func clusterAPIPoolNamespaces(ctx context.Context, c *source.Cluster, firstRound
 	if err != nil {
 		return nil, err
 	}
-	found := slices.Concat(deployments.Objects(pools.MachineDeploymentKind), firstRound.Objects(pools.MachinePoolKind), firstRound.Objects(pools.KubeadmPlaneKind))
+	found := slices.Concat(deployments.Objects(model.MachineDeploymentKind), firstRound.Objects(model.MachinePoolKind), firstRound.Objects(model.KubeadmControlPlaneKind))
 	return namespacesOf(slices.DeleteFunc(found, func(o *model.Object) bool {
 		_, ofNodePool := nodepool.Owner(o)
 		return ofNodePool
@@ -91,7 +91,7 @@ func clusterAPIPoolNamespaces(ctx context.Context, c *source.Cluster, firstRound
 }
 
 func machineDeploymentResources() []source.Resource {
-	return lists.Filter(source.WorkerResources(), func(r source.Resource) bool { return r.GroupKind() == pools.MachineDeploymentKind })
+	return lists.Filter(source.WorkerResources(), func(r source.Resource) bool { return r.GroupKind() == model.MachineDeploymentKind })
 }
 
 func namespacesOf(list []*model.Object) []string {

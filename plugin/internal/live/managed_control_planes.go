@@ -3,7 +3,6 @@ package live
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -27,7 +26,7 @@ func listWithManagedControlPlanes(ctx context.Context, c *source.Cluster, wanted
 	}
 
 	var refs []model.Reference
-	for _, cluster := range r.Objects(pools.ClusterKind) {
+	for _, cluster := range r.Objects(model.ClusterKind) {
 		ref := cluster.Find("spec", "controlPlaneRef")
 		if gk, name := model.RefKind(ref), ref.Find("name").Text(); gk.Group == wellknown.InfrastructureGroup && name != "" {
 			refs = append(refs, model.Reference{GroupKind: gk, Namespace: cluster.Namespace, Name: name})

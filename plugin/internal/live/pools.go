@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -61,7 +60,7 @@ func (s machineSearch) read(ctx context.Context, c *source.Cluster) (*source.Rea
 	if err != nil {
 		return nil, err
 	}
-	foundAny := len(found.Objects(nodepool.MachineDeploymentKind))+len(found.Objects(nodepool.MachineSetKind)) > 0
+	foundAny := len(found.Objects(model.MachineDeploymentKind))+len(found.Objects(model.MachineSetKind)) > 0
 	if s.clusterWide || foundAny {
 		return found, nil
 	}

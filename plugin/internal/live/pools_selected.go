@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -27,9 +26,9 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	// MachineDeployments are listed in the namespaces of Clusters. Those that HyperShift creates are left
 	// out, unless RBAC forbids listing the NodePools that they belong to.
 	listed := r.Snapshot()
-	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
+	includeHosted := wasRefused(listed, model.NodePoolKind)
 	namespaces := clusterNamespaces(r, includeHosted)
-	if wasRefused(listed, pools.ClusterKind) { // Any requested namespace may then have a Cluster.
+	if wasRefused(listed, model.ClusterKind) { // Any requested namespace may then have a Cluster.
 		namespaces = append(namespaces, requested...)
 	}
 	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, namespaces)
@@ -63,7 +62,7 @@ func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nod
 		clusters := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Cluster })
 		namespaces := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Object.Namespace })
 		for _, resource := range source.WorkerResources() {
-			if resource.GroupKind() != pools.MachineDeploymentKind { // PoolsAndClusters has listed those.
+			if resource.GroupKind() != model.MachineDeploymentKind { // PoolsAndClusters has listed those.
 				wanted = append(wanted, listingsIn(namespaces, resource.OfClusters(clusters))...)
 			}
 		}
@@ -75,7 +74,7 @@ func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nod
 	r.Add(machines)
 	s := r.Snapshot()
 	lacksMachines := func(namespace string) bool {
-		return len(s.List(nodepool.MachineDeploymentKind, namespace))+len(s.List(nodepool.MachineSetKind, namespace)) == 0
+		return len(s.List(model.MachineDeploymentKind, namespace))+len(s.List(model.MachineSetKind, namespace)) == 0
 	}
 	return s, !slices.ContainsFunc(controlPlaneNamespaces, lacksMachines), nil
 }

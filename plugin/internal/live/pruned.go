@@ -101,7 +101,6 @@ func getOrListAll(ctx context.Context, c *source.Cluster, refs []model.Reference
 // WithAbsent adds those of the objects that a snapshot does not have yet.
 func WithAbsent(s *model.Snapshot, objects ...[]*model.Object) *model.Snapshot {
 	return s.With(lists.Filter(slices.Concat(objects...), func(o *model.Object) bool {
-		_, found := s.Get(o.GroupKind(), o.Namespace, o.Name)
-		return !found
+		return s.Find(o.Reference()) == nil
 	})...)
 }

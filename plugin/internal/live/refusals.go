@@ -27,12 +27,7 @@ func allowRefusal(r source.Resource) source.Resource {
 
 // Refusal finds the refusal to list one of the kinds.
 func Refusal(s *model.Snapshot, kinds ...model.GroupKind) (model.Problem, bool) {
-	for _, p := range s.Problems() {
-		if slices.Contains(kinds, p.Kind) {
-			return p, true
-		}
-	}
-	return model.Problem{}, false
+	return lists.Find(s.Problems(), func(p model.Problem) bool { return slices.Contains(kinds, p.Kind) })
 }
 
 func wasRefused(s *model.Snapshot, gk model.GroupKind) bool {

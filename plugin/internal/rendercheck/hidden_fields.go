@@ -35,7 +35,7 @@ func findHiddenFields(head, base *rendering.Object) (hidden, uncertain []string)
 }
 
 func blankFields(o *model.Object, paths []string) *model.Object {
-	return manifest.EditedCopy(o, func(root *yaml.Node) {
+	return model.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range paths {
 			if o.Follow(field).Present() {
 				manifest.SetAt(root, manifest.SplitPath(field), manifest.StringNode(""))

@@ -137,7 +137,7 @@ func withContent(o *model.Object, content any) (*model.Object, error) {
 // outputOf converts an object to the flattened form that the rules compare. It fills in the namespace,
 // because a manifest may omit it.
 func outputOf(o *model.Object, ignored render.Globs) render.Output {
-	whole := manifest.EditedCopy(o, func(root *yaml.Node) {
+	whole := model.EditedCopy(o, func(root *yaml.Node) {
 		manifest.SetAt(root, []string{"metadata", "namespace"}, manifest.StringNode(o.Namespace))
 	})
 	// Merge flattens any number of renders. Here there is one, with one document.

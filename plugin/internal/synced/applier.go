@@ -148,7 +148,7 @@ func (g *graph) directAppliers(ref model.Reference, o *model.Object) []*applier 
 func (g *graph) upstreamAppliers(a *applier) []*applier {
 	var out []*applier
 	for _, ref := range a.upstreamObjects {
-		o, _ := g.snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		o := g.snapshot.Find(ref)
 		out = append(append(out, g.byName[ref]), g.directAppliers(ref, o)...)
 	}
 	return out

@@ -6,25 +6,17 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-)
-
-var (
-	applicationKind    = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "Application"}
-	applicationSetKind = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "ApplicationSet"}
 )
 
 // argoResources are the objects that an Application manages, whatever its tracking method.
 func argoResources(o *model.Object) []model.Reference {
-	return lists.Map(o.Get("status", "resources").Items(), func(r model.Value) model.Reference {
-		kind := model.GroupKind{Group: r.Get("group").Text(), Kind: r.Get("kind").Text()}
-		return model.Reference{GroupKind: kind, Namespace: r.Get("namespace").Text(), Name: r.Get("name").Text()}
-	})
+	return lists.Map(o.Get("status", "resources").Items(), manifest.ArgoResource)
 }
 
 func argoAppliers(s *model.Snapshot) []*applier {
-	return lists.Map(s.List(applicationKind, ""), readApplication)
+	return lists.Map(s.List(manifest.Application, ""), readApplication)
 }
 
 // oneOrMany reads a field such as source, or its plural list if the Application has several sources.
@@ -51,8 +43,8 @@ func readApplication(o *model.Object) *applier {
 		})
 	}
 	for _, owner := range o.Get("metadata", "ownerReferences").Items() {
-		if owner.Get("kind").Text() == applicationSetKind.Kind {
-			set := model.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
+		if owner.Get("kind").Text() == manifest.ApplicationSet.Kind {
+			set := model.Reference{GroupKind: manifest.ApplicationSet, Namespace: o.Namespace, Name: owner.Get("name").Text()}
 			a.upstreamObjects = append(a.upstreamObjects, set)
 			a.whyUnverifiable = "comes from ApplicationSet " + set.Name + ", which records no commit"
 		}

@@ -9,11 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
-	kustomizationKind = model.GroupKind{Group: wellknown.FluxKustomizeGroup, Kind: "Kustomization"}
-	releaseKind       = model.GroupKind{Group: wellknown.FluxHelmGroup, Kind: "HelmRelease"}
 	chartKind         = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "HelmChart"}
 	gitRepositoryKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
 	ociRepositoryKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}
@@ -22,8 +22,8 @@ var (
 // Kinds returns the kinds that Check reads, by the name of their resource.
 func Kinds() map[string]model.GroupKind {
 	return map[string]model.GroupKind{
-		"kustomizations": kustomizationKind, "helmreleases": releaseKind, "helmcharts": chartKind,
-		"gitrepositories": gitRepositoryKind, "ocirepositories": ociRepositoryKind, "applications": applicationKind,
+		"kustomizations": manifest.Kustomization, "helmreleases": manifest.HelmRelease, "helmcharts": chartKind,
+		"gitrepositories": gitRepositoryKind, "ocirepositories": ociRepositoryKind, "applications": manifest.Application,
 	}
 }
 
@@ -33,7 +33,7 @@ func IsOptionalKind(kind model.GroupKind) bool { return kind == ociRepositoryKin
 // fluxOwners reads the labels that Flux puts on what it applies.
 func fluxOwners(o *model.Object) []model.Reference {
 	var out []model.Reference
-	for _, kind := range []model.GroupKind{kustomizationKind, releaseKind} {
+	for _, kind := range []model.GroupKind{manifest.Kustomization, manifest.HelmRelease} {
 		if name, ok := o.Label(kind.Group + "/name"); ok {
 			namespace, _ := o.Label(kind.Group + "/namespace")
 			out = append(out, model.Reference{GroupKind: kind, Namespace: namespace, Name: name})
@@ -61,7 +61,7 @@ func Namespaces(objects []*model.Object) []string {
 func AttemptedID(fluxObjects *model.Snapshot, o *model.Object) string {
 	for _, ref := range fluxOwners(o) {
 		owner, found := fluxObjects.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		if !found || ref.GroupKind != kustomizationKind {
+		if !found || ref.GroupKind != manifest.Kustomization {
 			continue
 		}
 
@@ -88,11 +88,8 @@ func originOf(fluxObjects *model.Snapshot, revision string) string {
 }
 
 func fluxAppliers(s *model.Snapshot) []*applier {
-	var out []*applier
-	for _, o := range s.List(kustomizationKind, "") {
-		out = append(out, readKustomization(s, o))
-	}
-	for _, o := range s.List(releaseKind, "") {
+	out := lists.Map(s.List(manifest.Kustomization, ""), func(o *model.Object) *applier { return readKustomization(s, o) })
+	for _, o := range s.List(manifest.HelmRelease, "") {
 		out = append(out, readHelmRelease(s, o))
 	}
 	for _, o := range s.List(chartKind, "") {

@@ -6,6 +6,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // archiveEntries splits a cloud-config archive, which is cloud-init's YAML form of a multipart message:
@@ -22,11 +24,7 @@ func (p Part) archiveEntries() []Part {
 	if root == nil || root.Kind != yaml.SequenceNode {
 		return []Part{unknownPart(p)}
 	}
-	var parts []Part
-	for _, entry := range root.Content {
-		parts = append(parts, p.archiveEntry(entry))
-	}
-	return parts
+	return lists.Map(root.Content, p.archiveEntry)
 }
 
 // archiveEntry reads one entry: either the content itself, or a mapping of content, type and further

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The user data comes from evaluating a Terraform module, so parts of it may be unknown. Each such part is a
@@ -77,11 +79,7 @@ func (p Part) leafParts(depth int) []Part {
 	default:
 		return []Part{p}
 	}
-	var out []Part
-	for _, part := range inner {
-		out = append(out, part.leafParts(depth+1)...)
-	}
-	return out
+	return lists.FlatMap(inner, func(part Part) []Part { return part.leafParts(depth + 1) })
 }
 
 // splitParts returns the parts between the boundary lines. The closing boundary may be missing.

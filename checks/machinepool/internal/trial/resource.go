@@ -129,13 +129,11 @@ func (s *scope) resource(declared *module.Resource) *result {
 	})
 }
 
-var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
-
 func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, names *hcl.EvalContext) {
 	s.run.chargeSteps(stepsPerBlock)
 	for _, a := range module.SortedAttributes(body) {
 		name := prefix + a.Name
-		if slices.Contains(metaArguments, name) {
+		if slices.Contains(module.MetaArguments, name) {
 			continue
 		}
 		if v := s.value(a.Expr, names); !v.IsNull() {
@@ -145,7 +143,7 @@ func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, n
 
 	for _, b := range body.Blocks {
 		switch {
-		case slices.Contains(metaArguments, prefix+b.Type):
+		case slices.Contains(module.MetaArguments, prefix+b.Type):
 			continue
 		case b.Type == "dynamic":
 			s.addDynamic(r, prefix, b, names)

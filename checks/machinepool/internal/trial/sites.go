@@ -78,13 +78,13 @@ func (s *scope) resourceSites(r *module.Resource) []*Site {
 func (s *scope) argumentSites(address string, repetition module.Repetition, body *hclsyntax.Body) []*Site {
 	var out []*Site
 	for _, a := range module.SortedAttributes(body) {
-		if !slices.Contains(metaArguments, a.Name) {
+		if !slices.Contains(module.MetaArguments, a.Name) {
 			argument := func(s *scope, names *hcl.EvalContext) cty.Value { return s.value(a.Expr, names) }
 			out = append(out, s.newArgumentSite(address, repetition, a.Name, a, a.NameRange, argument))
 		}
 	}
 	for _, b := range body.Blocks {
-		if !slices.Contains(metaArguments, b.Type) {
+		if !slices.Contains(module.MetaArguments, b.Type) {
 			out = append(out, s.argumentSites(address, repetition, b.Body)...)
 		}
 	}

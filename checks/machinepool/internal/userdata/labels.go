@@ -3,6 +3,8 @@ package userdata
 import (
 	"regexp"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
@@ -14,11 +16,7 @@ var (
 
 // LabelFlags returns the value of each --node-labels in a text.
 func LabelFlags(text string) []string {
-	var values []string
-	for _, match := range labelsFlag.FindAllStringSubmatch(text, -1) {
-		values = append(values, match[1])
-	}
-	return values
+	return lists.Map(labelsFlag.FindAllStringSubmatch(text, -1), func(match []string) string { return match[1] })
 }
 
 // KubeletLabelKeys returns the keys of the Node labels that a text passes to the kubelet, by a flag or by

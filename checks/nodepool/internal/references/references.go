@@ -9,13 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-var machineKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
-
 // referringKinds are those whose objects can name a bootstrap Secret.
 var referringKinds = []model.GroupKind{
 	{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"},
 	{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"},
-	machineKind,
+	model.MachineKind,
 }
 
 // Search is what the input shows about the references to some Secrets.
@@ -52,7 +50,7 @@ func Find(input *model.Snapshot, namespace string, secretNames ...string) Search
 
 func bootstrapSecretName(o *model.Object) string {
 	spec := o.Find("spec")
-	if o.GroupKind() != machineKind {
+	if o.GroupKind() != model.MachineKind {
 		spec = spec.Find("template", "spec")
 	}
 	return spec.Find("bootstrap", "dataSecretName").Text()

@@ -44,8 +44,8 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 
 	// The Cluster is accepted. If the input also has its class, check whether the old class accepts it too.
 	name := classOf(c)
-	class, inInput := m.New.Get(ClassKind, name.namespace, name.name)
-	_, inBase := m.Base.Get(ClassKind, name.namespace, name.name)
+	class, inInput := m.New.Get(model.ClusterClassKind, name.namespace, name.name)
+	_, inBase := m.Base.Get(model.ClusterClassKind, name.namespace, name.name)
 	classMayChange := inInput && inBase
 	if !hasTopology(c) || !classMayChange {
 		return nil, nil
@@ -70,8 +70,8 @@ func (store *objectStore) findClass(namespace, name string) *engine.Blueprint {
 func (m *assessment) admitClasses() {
 	on, isSet := m.Gates["RuntimeSDK"]
 	mayUseExtensions := on || !isSet
-	for _, class := range m.New.List(ClassKind, "") {
-		old, _ := m.Base.Get(ClassKind, class.Namespace, class.Name)
+	for _, class := range m.New.List(model.ClusterClassKind, "") {
+		old, _ := m.Base.Get(model.ClusterClassKind, class.Namespace, class.Name)
 		if !m.shouldCheck(class) || isUnchanged(old, class) {
 			continue
 		}
@@ -108,7 +108,7 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 
 	var orders []ApplyOrder
 	for _, oldCluster := range oldClusters {
-		edited, isInInput := m.New.Get(ClusterKind, oldCluster.Namespace, oldCluster.Name)
+		edited, isInInput := m.New.Get(model.ClusterKind, oldCluster.Namespace, oldCluster.Name)
 		if !isInInput {
 			continue
 		}
@@ -133,16 +133,16 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 func (m *assessment) clustersUsing(class *model.Object) (after, before []*model.Object) {
 	name := className{class.Namespace, class.Name}
 	uses := func(c *model.Object) bool { return hasTopology(c) && classOf(c) == name }
-	for _, c := range m.Base.List(ClusterKind, "") {
+	for _, c := range m.Base.List(model.ClusterKind, "") {
 		if uses(c) {
 			before = append(before, c)
 		}
-		if _, inInput := m.New.Get(ClusterKind, c.Namespace, c.Name); !inInput && uses(c) {
+		if _, inInput := m.New.Get(model.ClusterKind, c.Namespace, c.Name); !inInput && uses(c) {
 			after = append(after, c)
 		}
 	}
 
-	for _, c := range m.New.List(ClusterKind, "") {
+	for _, c := range m.New.List(model.ClusterKind, "") {
 		if uses(c) {
 			after = append(after, c)
 		}
@@ -152,6 +152,6 @@ func (m *assessment) clustersUsing(class *model.Object) (after, before []*model.
 
 func (m *assessment) isClassRefused(name className) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool {
-		return r.Object.GroupKind() == ClassKind && name == className{r.Object.Namespace, r.Object.Name}
+		return r.Object.GroupKind() == model.ClusterClassKind && name == className{r.Object.Namespace, r.Object.Name}
 	})
 }

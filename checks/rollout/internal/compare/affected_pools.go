@@ -19,7 +19,7 @@ func (m *assessment) addPoolsWithoutVerdict() {
 		evaluated[p.new] = true
 	}
 
-	for _, gk := range []model.GroupKind{KubeadmControlPlaneKind, MachineDeploymentKind, MachinePoolKind} {
+	for _, gk := range []model.GroupKind{model.KubeadmControlPlaneKind, model.MachineDeploymentKind, model.MachinePoolKind} {
 		for _, o := range m.Base.List(gk, "") {
 			if evaluated[o] || m.isInInput(o) {
 				continue
@@ -42,7 +42,7 @@ func (m *assessment) addPoolsWithoutVerdict() {
 		return
 	}
 
-	for _, c := range m.Base.List(ClusterKind, "") {
+	for _, c := range m.Base.List(model.ClusterKind, "") {
 		if evaluated[c] || m.isInInput(c) {
 			continue
 		}
@@ -80,14 +80,13 @@ func (m *assessment) isInInput(o *model.Object) bool {
 	if o == nil {
 		return false
 	}
-	_, exists := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
-	return exists
+	return m.New.Find(o.Reference()) != nil
 }
 
 // addAffectedMachinePools evaluates the MachinePools that are only in the base (the old state), if the
 // input has an object that they depend on.
 func (m *assessment) addAffectedMachinePools() {
-	for _, o := range m.Base.List(MachinePoolKind, "") {
+	for _, o := range m.Base.List(model.MachinePoolKind, "") {
 		if m.isInInput(o) || m.isGenerated(o) {
 			continue
 		}
@@ -116,7 +115,7 @@ func (m *assessment) editsPoolDependency(o *model.Object) bool {
 
 // followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
 func (m *assessment) followsBootstrapConfig(pool *model.Object) bool {
-	if pool.Kind != MachinePoolKind.Kind {
+	if pool.Kind != model.MachinePoolKind.Kind {
 		return false
 	}
 	infra := m.newStore.resolve(pool, InfrastructurePath...)

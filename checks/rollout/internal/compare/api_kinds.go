@@ -9,17 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// The kinds of Cluster API that are evaluated.
-var (
-	ClusterKind             = model.ClusterKind
-	ClassKind               = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
-	MachinePoolKind         = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
-	MachineDeploymentKind   = model.MachineDeploymentKind
-	machineSetKind          = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-	machineKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
-	KubeadmControlPlaneKind = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
-)
-
 // IsRelevantKind reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
 func IsRelevantKind(gk model.GroupKind) bool {
 	if gk.Group == wellknown.ClusterAPIGroup {
@@ -35,9 +24,9 @@ func IsRelevantKind(gk model.GroupKind) bool {
 // are evaluated by the data in package provider.
 func rolloutLogicOf(kind string) (_ engine.Judge, builtin bool) {
 	switch kind {
-	case MachineDeploymentKind.Kind:
+	case model.MachineDeploymentKind.Kind:
 		return engine.MachineDeployments{}, true
-	case KubeadmControlPlaneKind.Kind:
+	case model.KubeadmControlPlaneKind.Kind:
 		return engine.KubeadmControlPlanes{}, true
 	}
 	return nil, false
@@ -48,7 +37,7 @@ func webhookOf(kind string) engine.Hook {
 	if controller, builtin := rolloutLogicOf(kind); builtin {
 		return controller.Admit
 	}
-	if kind == MachinePoolKind.Kind {
+	if kind == model.MachinePoolKind.Kind {
 		return engine.AdmitMachinePool
 	}
 	return func(_, _ engine.Object) ([]engine.Refusal, error) { return nil, nil }

@@ -44,7 +44,7 @@ func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equ
 // needs none, because editing its bootstrap template in place replaces no machine.
 func (change *standaloneChange) orderRemedy(result outcome) OrderRemedy {
 	rollsByEdit := result.rolls == Yes && len(result.causes) > 0
-	if !rollsByEdit || change.new.Kind != KubeadmControlPlaneKind.Kind {
+	if !rollsByEdit || change.new.Kind != model.KubeadmControlPlaneKind.Kind {
 		return ""
 	}
 	old, _ := objectData(change.old) // the comparison has already decoded it
@@ -66,7 +66,7 @@ func (p *pool) generatedOrderRemedy(before, after engine.Made) OrderRemedy {
 // reordering its arguments is refused.
 func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	if !exists || o.Kind != KubeadmControlPlaneKind.Kind+"Template" {
+	if !exists || o.Kind != model.KubeadmControlPlaneKind.Kind+"Template" {
 		return ""
 	}
 	return findOrderRemedy(m.oldStore.data(old), m.newStore.data(o), withSortedArguments, func(old, changed engine.Object) bool {

@@ -118,11 +118,11 @@ func sortPools(pools []*pool) {
 }
 
 func (m *assessment) indexObservedPools() {
-	for _, workerKind := range workerKinds {
-		for _, o := range m.Base.List(workerKind.kind, "") {
-			if name, ok := o.Label(workerKind.nameLabel); ok {
+	for _, workerKind := range model.WorkerLists {
+		for _, o := range m.Base.List(workerKind.Kind, "") {
+			if name, ok := o.Label(workerKind.NameLabel); ok {
 				cluster, _ := o.Label(wellknown.ClusterNameLabel)
-				m.observedPools[clusterPoolKey{o.Namespace, cluster, poolKey{workerKind.kind.Kind, name}}] = o
+				m.observedPools[clusterPoolKey{o.Namespace, cluster, poolKey{workerKind.Kind.Kind, name}}] = o
 			}
 		}
 	}
@@ -131,7 +131,7 @@ func (m *assessment) indexObservedPools() {
 // childrenByOwner indexes the MachineSets and Machines of a snapshot.
 func childrenByOwner(s *model.Snapshot) map[model.Reference][]*model.Object {
 	out := map[model.Reference][]*model.Object{}
-	for _, o := range slices.Concat(s.List(machineSetKind, ""), s.List(machineKind, "")) {
+	for _, o := range slices.Concat(s.List(model.MachineSetKind, ""), s.List(model.MachineKind, "")) {
 		for _, ref := range o.Get("metadata", "ownerReferences").Items() {
 			owner := model.Reference{GroupKind: model.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()}
 			out[owner] = append(out[owner], o)

@@ -22,7 +22,7 @@ func classOf(cluster *model.Object) className {
 // Class returns the ClusterClass of a Cluster, if the snapshot has it.
 func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bool) {
 	name := classOf(cluster)
-	return s.Get(ClassKind, name.namespace, name.name)
+	return s.Get(model.ClusterClassKind, name.namespace, name.name)
 }
 
 // blueprint is a ClusterClass with its templates. All Clusters of the class share it, and are evaluated
@@ -62,7 +62,7 @@ func (store *objectStore) blueprint(name className) *blueprint {
 }
 
 func (store *objectStore) loadBlueprint(name className) *blueprint {
-	class := store.find(ClassKind, name.namespace, name.name)
+	class := store.find(model.ClusterClassKind, name.namespace, name.name)
 	if class == nil {
 		return nil
 	}

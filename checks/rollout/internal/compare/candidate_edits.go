@@ -86,7 +86,7 @@ var controllerFields = []string{"spec.controlPlaneRef", "spec.infrastructureRef"
 // omitsControllerField reports whether an edit only looks like one, because a manifest is compared with
 // a Cluster that the controllers have completed.
 func (source editedObject) omitsControllerField(e edit) bool {
-	if source.new.GroupKind() != ClusterKind || source.old.Rendered() || e.new.Present() {
+	if source.new.GroupKind() != model.ClusterKind || source.old.Rendered() || e.new.Present() {
 		return false
 	}
 	return slices.ContainsFunc(controllerFields, func(field string) bool { return strings.HasPrefix(e.old.Path(), field) })

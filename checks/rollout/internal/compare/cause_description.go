@@ -102,16 +102,10 @@ func patchesUsingVariable(class *model.Object, title, name string) []string {
 }
 
 func usesVariable(v model.Value, name string, templateUse *regexp.Regexp) bool {
-	for key, field := range v.Fields() {
+	return v.Any(func(key string, field model.Value) bool {
 		refersToIt := key == "variable" && strings.HasPrefix(field.Text()+".", name+".")
-		if refersToIt || templateUse.MatchString(field.Text()) {
-			return true
-		}
-		if usesVariable(field, name, templateUse) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return usesVariable(item, name, templateUse) })
+		return refersToIt || key != "" && templateUse.MatchString(field.Text())
+	})
 }
 
 // NamedItem returns the list item with the given name, class or index.

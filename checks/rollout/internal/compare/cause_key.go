@@ -1,6 +1,10 @@
 package compare
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+)
 
 // Users' baselines store a hash of the strings that this file makes, so none of them may ever change.
 // Reports do not show them.
@@ -21,7 +25,7 @@ func (c Cause) key() string {
 	switch {
 	case c.From == c.To:
 		return c.Path + " changed"
-	case c.From == "" && c.To == maskedValue:
+	case c.From == "" && c.To == wording.HiddenValue:
 		return c.Path + " set"
 	case c.From == "":
 		return c.Path + " set to " + c.To
@@ -32,7 +36,7 @@ func (c Cause) key() string {
 }
 
 func valueKey(value string) string {
-	if value == maskedValue {
+	if value == wording.HiddenValue {
 		return "(changed)"
 	}
 	return value

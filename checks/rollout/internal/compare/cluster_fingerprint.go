@@ -78,9 +78,9 @@ func (t *topology) uneditedClusterFingerprint(usage builtinUsage) []byte {
 		parts = append(parts, part)
 	}
 
-	for _, workerKind := range workerKinds {
-		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.listField).Items() {
-			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+	for _, workerKind := range model.WorkerLists {
+		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.Field).Items() {
+			key := poolKey{workerKind.Kind.Kind, e.Get("name").Text()}
 			parts = append(parts, key.String(), t.poolSignature(key, e, usage))
 		}
 	}

@@ -25,7 +25,7 @@ func machineReferences(o *model.Object) []model.Reference {
 	switch {
 	case managedByTopology, strings.HasPrefix(o.Group(), "infrastructure."): // nothing to collect
 	case !IsRelevantKind(o.GroupKind()) && !kinds.HasParts(o.GroupKind()): // not related to Cluster API
-	case o.GroupKind() == ClassKind:
+	case o.GroupKind() == model.ClusterClassKind:
 		refs.addClassTemplates(o.Get("spec"), o.Namespace)
 	default:
 		for _, path := range slices.Concat(clusterPartRefs, TemplateRefs()) {
@@ -50,7 +50,7 @@ func (m *assessment) danglingReferenceNotes() []model.NotEvaluated {
 			continue
 		}
 
-		old, _ := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+		old := m.Base.Find(o.Reference())
 		for _, ref := range addedReferences(old, o) {
 			if m.mayExist(ref) || model.ContainsVariable(ref.Name) {
 				continue

@@ -8,9 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-// maskedValue stands for content that is not shown.
-const maskedValue = wording.HiddenValue
-
 // displayValue returns a value for a report. It masks maps, lists, bootstrap content and possible
 // secrets. names are the variables or patches that the value belongs to, which may suggest a secret.
 func displayValue(v model.Value, names ...string) string {
@@ -18,12 +15,12 @@ func displayValue(v model.Value, names ...string) string {
 		return ""
 	}
 	if !v.IsScalar() || mask.IsBootstrapPath(v.Path()) {
-		return maskedValue
+		return wording.HiddenValue
 	}
 
 	text := v.Text()
 	if !mask.IsPrintable(strings.Join(append(names, v.Path()), "."), text) {
-		return maskedValue
+		return wording.HiddenValue
 	}
 	return text
 }
@@ -32,5 +29,5 @@ func maskIfPresent(v model.Value) string {
 	if !v.Exists() {
 		return ""
 	}
-	return maskedValue
+	return wording.HiddenValue
 }

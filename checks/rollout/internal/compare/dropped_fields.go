@@ -51,7 +51,7 @@ var (
 			"joinConfiguration.timeouts.controlPlaneComponentHealthCheckSeconds",
 		},
 		ignoredFrom: version.ParseOrZero("v1.11.4"),
-		equal:       func(a, b model.Value) bool { return a.Exists() == b.Exists() && durationOf(a) == durationOf(b) },
+		equal:       func(a, b model.Value) bool { return a.Exists() == b.Exists() && a.Duration() == b.Duration() },
 	}
 
 	droppedFields = []droppedField{
@@ -122,15 +122,6 @@ func kubeadmConfigPath(kind string) []string {
 	return []string{"spec", "template", "spec"}
 }
 
-// durationOf reads a text such as "20m", or a number of seconds.
-func durationOf(v model.Value) time.Duration {
-	if seconds, isNumber := v.Int(); isNumber {
-		return time.Duration(seconds) * time.Second
-	}
-	duration, _ := time.ParseDuration(v.Text()) // Admission has refused an invalid duration.
-	return duration
-}
-
 // editedFields returns those of the fields that differ between two versions of a pool or bootstrap template.
 func editedFields(fields []droppedField, old, changed *model.Object) []droppedField {
 	if !slices.Contains([]string{"KubeadmControlPlane", "KubeadmConfigTemplate", "MachineDeployment"}, changed.Kind) {
@@ -158,7 +149,7 @@ func (m *assessment) droppedFieldEdits(old, changed *model.Object, related []*mo
 	}
 
 	release := install.ReleaseOf(install.KubeadmControlPlane, m.Base, m.New).Version
-	if changed.GroupKind() == MachineDeploymentKind {
+	if changed.GroupKind() == model.MachineDeploymentKind {
 		oldest, _ := install.CoreReleases(m.Base, m.New)
 		release = oldest.Version
 	}
@@ -177,7 +168,7 @@ func (m *assessment) droppedFieldEdits(old, changed *model.Object, related []*mo
 // showsV1Beta2 reports whether an object shows that its cluster serves Cluster API's v1beta2. Such a cluster
 // returns a v1beta1 object without useExperimentalRetryJoin, although the manifest has that field.
 func showsV1Beta2(o *model.Object) bool {
-	if o.Group() != ClusterKind.Group && !strings.HasPrefix(o.Kind, "Kubeadm") {
+	if o.Group() != model.ClusterKind.Group && !strings.HasPrefix(o.Kind, "Kubeadm") {
 		return false // Providers number their API versions independently.
 	}
 	if _, wasConverted := o.Annotation(wellknown.ConversionDataAnnotation); wasConverted || o.Version() == "v1beta2" {

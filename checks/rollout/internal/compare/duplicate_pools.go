@@ -32,9 +32,9 @@ func (t *topology) findDuplicatePools() {
 	oldEntries := workerEntries(t.old)
 	clusterIsEdited := t.isClusterInInput() && !t.isClusterUnchanged()
 	literals := t.patchLiterals(usage)
-	for _, workerKind := range workerKinds {
-		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.listField).Items() {
-			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+	for _, workerKind := range model.WorkerLists {
+		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.Field).Items() {
+			key := poolKey{workerKind.Kind.Kind, e.Get("name").Text()}
 			signature := t.poolSignature(key, e, usage)
 			if signature == "" || literals.contain(key.pool) {
 				continue
@@ -85,17 +85,17 @@ func (state *topologyState) withoutDuplicatePools(cluster engine.Object) engine.
 	spec["topology"] = topology
 	topology["workers"] = workers
 
-	for _, workerKind := range workerKinds {
-		list, _ := workers[workerKind.listField].([]any)
+	for _, workerKind := range model.WorkerLists {
+		list, _ := workers[workerKind.Field].([]any)
 		kept := []any{}
 		for _, e := range list {
 			entry, _ := e.(engine.Object)
 			name, _ := entry["name"].(string)
-			if _, isDuplicate := state.representatives[poolKey{workerKind.kind.Kind, name}]; !isDuplicate {
+			if _, isDuplicate := state.representatives[poolKey{workerKind.Kind.Kind, name}]; !isDuplicate {
 				kept = append(kept, e)
 			}
 		}
-		workers[workerKind.listField] = kept
+		workers[workerKind.Field] = kept
 	}
 	return cluster
 }

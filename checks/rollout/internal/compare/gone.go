@@ -14,7 +14,7 @@ func (in Input) baseWithoutDeleted() *model.Snapshot {
 
 	gone := map[model.Reference]bool{}
 	for _, o := range in.Gone {
-		gone[o.Reference()] = o.GroupKind() != ClassKind
+		gone[o.Reference()] = o.GroupKind() != model.ClusterClassKind
 	}
 	return in.Base.Without(func(o *model.Object) bool { return gone[o.Reference()] })
 }
@@ -22,7 +22,7 @@ func (in Input) baseWithoutDeleted() *model.Snapshot {
 // admitRemovals runs the webhook for the deletion of ClusterClasses.
 func (m *assessment) admitRemovals() {
 	for _, o := range m.Gone {
-		if o.GroupKind() != ClassKind || !m.Selects(o) {
+		if o.GroupKind() != model.ClusterClassKind || !m.Selects(o) {
 			continue
 		}
 		clusters, _ := m.clustersUsing(o)
@@ -57,14 +57,14 @@ func (t *topology) addRemovedPools() {
 	}
 
 	remaining := workerEntries(t.new)
-	for _, workerKind := range workerKinds {
-		for _, e := range t.old.Get("spec", "topology", "workers", workerKind.listField).Items() {
-			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+	for _, workerKind := range model.WorkerLists {
+		for _, e := range t.old.Get("spec", "topology", "workers", workerKind.Field).Items() {
+			key := poolKey{workerKind.Kind.Kind, e.Get("name").Text()}
 			if _, ok := remaining[key]; ok {
 				continue
 			}
 			p := t.addEntryPool(key, e, t.observedPool(key))
-			removal := Cause{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.listField))}
+			removal := Cause{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.Field))}
 			p.setOutcome(replaces(Deleted, []Cause{removal}))
 		}
 	}

@@ -12,7 +12,7 @@ import (
 const ReplaceUnlessUpdated = Replace + ", unless an update extension takes it"
 
 // updateHooks are the runtime hooks for in-place updates, by kind of pool.
-var updateHooks = map[string]string{MachineDeploymentKind.Kind: "CanUpdateMachineSet", KubeadmControlPlaneKind.Kind: "CanUpdateMachine"}
+var updateHooks = map[string]string{model.MachineDeploymentKind.Kind: "CanUpdateMachineSet", model.KubeadmControlPlaneKind.Kind: "CanUpdateMachine"}
 
 // MarkInPlaceUpdates changes Replace to ReplaceUnlessUpdated for pools whose update hook is registered in any of
 // the snapshots.
@@ -28,7 +28,7 @@ func MarkInPlaceUpdates(list []Rollout, gates map[string]bool, snapshots ...*mod
 
 		hook, builtin := updateHooks[list[i].Kind]
 		if !builtin {
-			hook = provider.ControlPlane(KubeadmControlPlaneKind.Group, list[i].Kind).UpdateHook
+			hook = provider.ControlPlane(model.KubeadmControlPlaneKind.Group, list[i].Kind).UpdateHook
 		}
 		if hook != "" && slices.ContainsFunc(snapshots, func(s *model.Snapshot) bool { return s != nil && s.Registered(hook) }) {
 			list[i].How = ReplaceUnlessUpdated

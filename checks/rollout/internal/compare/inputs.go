@@ -17,18 +17,18 @@ func (m *assessment) poolDependencies(p *pool) []model.Reference {
 	if p.old != nil {
 		refs = appendReferences(refs, p.old, TemplateRefs()...)
 	}
-	if p.Kind == MachinePoolKind.Kind {
+	if p.Kind == model.MachinePoolKind.Kind {
 		for _, e := range m.userDataEdits(p.new) {
 			refs = append(refs, e.source.Reference())
 		}
 	}
 	for _, store := range []*objectStore{m.newStore, m.oldStore} {
-		cluster := store.find(ClusterKind, p.Namespace, p.Cluster)
+		cluster := store.find(model.ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {
 			continue
 		}
 		refs = appendReferences(refs, cluster, []string{"spec", "infrastructureRef"})
-		if p.Kind == MachinePoolKind.Kind { // it inherits from a managed control plane
+		if p.Kind == model.MachinePoolKind.Kind { // it inherits from a managed control plane
 			refs = appendReferences(refs, cluster, []string{"spec", "controlPlaneRef"})
 		}
 	}
@@ -65,7 +65,7 @@ func (m *assessment) classDependencies(t *topology) []model.Reference {
 
 // classReferences names a class, even if it is missing, and the templates that were found for it.
 func (store *objectStore) classReferences(name className) []model.Reference {
-	refs := []model.Reference{{GroupKind: ClassKind, Namespace: name.namespace, Name: name.name}}
+	refs := []model.Reference{{GroupKind: model.ClusterClassKind, Namespace: name.namespace, Name: name.name}}
 	if b := store.blueprint(name); b != nil {
 		refs = append(refs, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
 	}

@@ -42,7 +42,7 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 
 	var out []Member
 	generate := func() {
-		for _, c := range s.List(ClusterKind, "") {
+		for _, c := range s.List(model.ClusterKind, "") {
 			if hasTopology(c) {
 				out = append(out, m.uneditedTopology(c).members()...)
 			}
@@ -64,7 +64,7 @@ func (m *assessment) standaloneMembers() []Member {
 			continue
 		}
 		for _, o := range m.New.List(gk, "") {
-			listedByTopology := m.isGenerated(o) && hasTopology(m.newStore.find(ClusterKind, o.Namespace, m.clusterIndex.Of(o)))
+			listedByTopology := m.isGenerated(o) && hasTopology(m.newStore.find(model.ClusterKind, o.Namespace, m.clusterIndex.Of(o)))
 			if !listedByTopology && hasMachines(o) {
 				out = append(out, m.member(m.newStandalonePool(o).Rollout, o))
 			}
@@ -114,7 +114,7 @@ func (t *topology) members() []Member {
 			member = t.assessment.member(p.Rollout, p.observed)
 		}
 		member.HasMetadataPatch = t.after.hasClass() && p.hasMetadataPatch(t.after.blueprint.class, member.Kinds)
-		member.Kinds = append(member.Kinds, ClassKind.Kind)
+		member.Kinds = append(member.Kinds, model.ClusterClassKind.Kind)
 		out = append(out, member)
 	}
 	return out
@@ -128,7 +128,7 @@ func (p *pool) hasMetadataPatch(class *model.Object, kinds []string) bool {
 	}
 	isOwnClass := func(name model.Value) bool {
 		matches, _ := path.Match(name.Text(), p.entry.Find("class").Text()) // A name may begin or end with *.
-		return matches && p.Kind == MachineDeploymentKind.Kind
+		return matches && p.Kind == model.MachineDeploymentKind.Kind
 	}
 	return slices.ContainsFunc(model.ValuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}), func(d model.Value) bool {
 		match := d.Find("selector", "matchResources")

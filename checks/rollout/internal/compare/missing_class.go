@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,10 +63,7 @@ func supplyClassAdvice(class className) string {
 func (t *topology) editedFields() string {
 	var fields []string
 	for _, s := range t.clusterCandidates() {
-		field := s.cause.Field
-		if field == "" {
-			field = s.cause.Path
-		}
+		field := cmp.Or(s.cause.Field, s.cause.Path)
 		fields = append(fields, strings.TrimPrefix(field, "spec.topology."))
 	}
 

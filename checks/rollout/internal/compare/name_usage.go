@@ -29,8 +29,8 @@ func nameUsageOf(spec model.Value) nameUsage {
 func namingTemplates(spec model.Value) []string {
 	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
 	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
-	for _, workerKind := range workerKinds {
-		parts = append(parts, spec.Get("workers", workerKind.listField).Items()...)
+	for _, workerKind := range model.WorkerLists {
+		parts = append(parts, spec.Get("workers", workerKind.Field).Items()...)
 	}
 	for _, part := range parts {
 		if template := part.Get("naming", "template").Text() + part.Get("namingStrategy", "template").Text(); template != "" {

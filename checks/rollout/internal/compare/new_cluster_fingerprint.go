@@ -36,7 +36,7 @@ func (t *topology) newClusterFingerprint() []byte {
 	}
 	prefix = append(prefix, 0) // a separator
 
-	ignored := appendCIDRs(cluster.Get("spec", "clusterNetwork"), nil)
+	ignored := cidrsIn(cluster.Get("spec", "clusterNetwork"))
 	// Mark appends the manifest without its name, its namespace and the ignored values. It fails if findings
 	// depend on more than that text, such as the files from which kustomize built it.
 	fingerprint, ok := cluster.Mark(prefix, ignored...)
@@ -47,17 +47,14 @@ func (t *topology) newClusterFingerprint() []byte {
 	return fingerprint
 }
 
-func appendCIDRs(v model.Value, out []model.Value) []model.Value {
-	if isCIDR(v.Text()) {
-		return append(out, v)
+func cidrsIn(v model.Value) []model.Value {
+	var found []model.Value
+	for _, field := range v.Walk() {
+		if isCIDR(field.Text()) {
+			found = append(found, field)
+		}
 	}
-	for _, field := range v.Fields() {
-		out = appendCIDRs(field, out)
-	}
-	for _, item := range v.Items() {
-		out = appendCIDRs(item, out)
-	}
-	return out
+	return found
 }
 
 func isCIDR(text string) bool {

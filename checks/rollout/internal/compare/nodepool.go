@@ -5,9 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// NodePoolKind is the kind of HyperShift's NodePools.
-var NodePoolKind = model.NodePoolKind
-
 // nodePool has the commonly written fields of a NodePool, for checking their types.
 type nodePool struct {
 	Spec struct {
@@ -53,12 +50,12 @@ func (m *assessment) addRejections() map[*model.Object]bool {
 // admitNodePools checks the field types of the NodePools that are not rejected yet, in case the caller
 // did not validate them.
 func (m *assessment) admitNodePools(rejected map[*model.Object]bool) {
-	for _, o := range m.New.List(NodePoolKind, "") {
+	for _, o := range m.New.List(model.NodePoolKind, "") {
 		if rejected[o] || !m.shouldCheck(o) {
 			continue
 		}
 
-		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
+		old, _ := m.Base.Get(model.NodePoolKind, o.Namespace, o.Name)
 		if _, incomparable := model.WhyIncomparable(old, o); incomparable {
 			continue
 		}

@@ -23,7 +23,7 @@ func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
 	var topologies []*topology
 	for _, gk := range m.newStore.kinds() {
 		isPool := m.isPoolKind(gk)
-		if !isPool && gk != ClusterKind {
+		if !isPool && gk != model.ClusterKind {
 			continue
 		}
 
@@ -56,6 +56,6 @@ func (m *assessment) isRemainingStandalonePool(o *model.Object) bool {
 		return false
 	}
 
-	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
+	cluster := model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
 	return !slices.ContainsFunc(m.Removed, func(removed *model.Object) bool { return removed.Reference() == cluster })
 }

@@ -150,8 +150,8 @@ func (m *assessment) standaloneResumeReason(p *pool) wording.Reason {
 		return onDeleteEndedReason
 	}
 
-	oldCluster := m.oldStore.find(ClusterKind, p.Namespace, p.Cluster)
-	newCluster := m.newStore.find(ClusterKind, p.Namespace, p.Cluster)
+	oldCluster := m.oldStore.find(model.ClusterKind, p.Namespace, p.Cluster)
+	newCluster := m.newStore.find(model.ClusterKind, p.Namespace, p.Cluster)
 	if newCluster != nil && endsPause(poolspec.ClusterPause(oldCluster), poolspec.ClusterPause(newCluster)) {
 		return unpausedReason(newCluster)
 	}

@@ -108,10 +108,10 @@ func withoutRedundantVersion(entry, version any) any {
 // entryOf returns a pool's entry in the decoded spec.topology.workers, or nil.
 func entryOf(workers any, key poolKey) any {
 	lists, _ := workers.(map[string]any)
-	for _, workerKind := range workerKinds {
-		list, _ := lists[workerKind.listField].([]any)
+	for _, workerKind := range model.WorkerLists {
+		list, _ := lists[workerKind.Field].([]any)
 		for _, item := range list {
-			if e, _ := item.(map[string]any); workerKind.kind.Kind == key.kind && e["name"] == key.pool {
+			if e, _ := item.(map[string]any); workerKind.Kind.Kind == key.kind && e["name"] == key.pool {
 				return e
 			}
 		}

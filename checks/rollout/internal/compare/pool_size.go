@@ -54,7 +54,7 @@ func mayHideReplicas(o *model.Object) bool {
 // ExceededLimits returns the limits of a MachinePool's infrastructure that exclude its replicas before and after the
 // change. Each is zero if there is none, or if the size is unknown.
 func (p Pool) ExceededLimits() (before, after poolspec.ExceededLimit) {
-	if p.Kind != MachinePoolKind.Kind {
+	if p.Kind != model.MachinePoolKind.Kind {
 		return before, after
 	}
 	if p.Old != nil {

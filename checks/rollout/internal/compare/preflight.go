@@ -30,7 +30,7 @@ func (m *assessment) failingPreflightIn(store *objectStore, definition *model.Ob
 	if on, isSet := m.Gates[preflightGate]; isSet && !on {
 		return ""
 	}
-	if p.Kind != MachineDeploymentKind.Kind || p.topology != nil {
+	if p.Kind != model.MachineDeploymentKind.Kind || p.topology != nil {
 		return ""
 	}
 
@@ -39,7 +39,7 @@ func (m *assessment) failingPreflightIn(store *objectStore, definition *model.Ob
 		Version:             pool,
 		ControlPlaneVersion: controlPlane,
 		BootstrapTemplate:   model.RefKind(bootstrapRefOf(p)),
-		ClusterHasTopology:  hasTopology(m.newStore.find(ClusterKind, p.Namespace, p.Cluster)),
+		ClusterHasTopology:  hasTopology(m.newStore.find(model.ClusterKind, p.Namespace, p.Cluster)),
 		SkippedChecks:       preflight.SkippedChecks(definition, store.findReferenced(bootstrapRefOf(p), p.Namespace)...),
 	}.FailingCheck()
 }

@@ -104,7 +104,7 @@ func (m *assessment) checkInfrastructure(result outcome, p *pool, infra infrastr
 // clusterSettings returns the object that a pool inherits settings from: the managed control plane, or
 // else the Cluster's infrastructure.
 func (m *assessment) clusterSettings(store *objectStore, pool *model.Object) *model.Object {
-	cluster := m.newStore.find(ClusterKind, pool.Namespace, m.clusterIndex.Of(pool))
+	cluster := m.newStore.find(model.ClusterKind, pool.Namespace, m.clusterIndex.Of(pool))
 	if cluster == nil {
 		return nil
 	}

@@ -26,14 +26,14 @@ func ownsMachines(o *model.Object) bool {
 	// Some control planes, such as AzureManagedControlPlane, are in the infrastructure group.
 	isProviderKind := IsRelevantKind(o.GroupKind()) || strings.HasPrefix(o.Group(), "controlplane.")
 	isControlPlane := isProviderKind && kinds.NamedLikeControlPlane(o.Kind)
-	return isControlPlane || slices.Contains([]model.GroupKind{ClusterKind, MachineDeploymentKind, MachinePoolKind}, o.GroupKind())
+	return isControlPlane || slices.Contains([]model.GroupKind{model.ClusterKind, model.MachineDeploymentKind, model.MachinePoolKind}, o.GroupKind())
 }
 
 // removedPool returns the verdict for a removed object. It is unknown, because manifests do not show
 // whether the deploy tool prunes it.
 func (m *assessment) removedPool(o *model.Object) *pool {
 	p := m.newStandalonePool(o)
-	if o.Kind == ClusterKind.Kind {
+	if o.Kind == model.ClusterKind.Kind {
 		p.Machines = totalReplicas(o)
 	}
 	p.setOutcome(unknown(model.NotEvaluated{
@@ -47,8 +47,8 @@ func (m *assessment) removedPool(o *model.Object) *pool {
 func totalReplicas(cluster *model.Object) *int {
 	topology := cluster.Get("spec", "topology")
 	parts := []model.Value{topology.Get("controlPlane")}
-	for _, workerKind := range workerKinds {
-		parts = append(parts, topology.Get("workers", workerKind.listField).Items()...)
+	for _, workerKind := range model.WorkerLists {
+		parts = append(parts, topology.Get("workers", workerKind.Field).Items()...)
 	}
 
 	sum := 0

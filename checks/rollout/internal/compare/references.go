@@ -25,7 +25,7 @@ func References(desired, base *model.Snapshot) []model.Reference {
 		if IsRelevantKind(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
 			refs.add(o.Reference())
 		}
-		old, _ := base.Get(o.GroupKind(), o.Namespace, o.Name)
+		old := base.Find(o.Reference())
 		for _, ref := range addedReferences(old, o) {
 			refs.add(ref)
 		}
@@ -41,18 +41,18 @@ func References(desired, base *model.Snapshot) []model.Reference {
 	both := []*model.Snapshot{desired, base}
 	for _, name := range affectedClasses(desired, base) {
 		for _, s := range both {
-			if class, ok := s.Get(ClassKind, name.namespace, name.name); ok {
+			if class, ok := s.Get(model.ClusterClassKind, name.namespace, name.name); ok {
 				refs.addClassTemplates(class.Get("spec"), name.namespace)
 			}
 		}
 	}
 
-	for _, pool := range desired.List(MachinePoolKind, "") {
+	for _, pool := range desired.List(model.MachinePoolKind, "") {
 		refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
 
 	affectsAllPools := slices.ContainsFunc(desired.Kinds(), affectsMachinePools)
-	for _, pool := range base.List(MachinePoolKind, "") {
+	for _, pool := range base.List(model.MachinePoolKind, "") {
 		mayHaveUserData := len(desired.List(secretKind, pool.Namespace)) > 0
 		if affectsAllPools || mayHaveUserData {
 			refs.addRef(pool.Get(InfrastructurePath...), pool.Namespace)
@@ -61,8 +61,8 @@ func References(desired, base *model.Snapshot) []model.Reference {
 	}
 
 	machines := childrenByOwner(base)
-	for _, controlPlane := range desired.List(KubeadmControlPlaneKind, "") {
-		for _, machine := range machines[model.Reference{GroupKind: KubeadmControlPlaneKind, Namespace: controlPlane.Namespace, Name: controlPlane.Name}] {
+	for _, controlPlane := range desired.List(model.KubeadmControlPlaneKind, "") {
+		for _, machine := range machines[model.Reference{GroupKind: model.KubeadmControlPlaneKind, Namespace: controlPlane.Namespace, Name: controlPlane.Name}] {
 			refs.addRef(machine.Get("spec", "bootstrap", "configRef"), controlPlane.Namespace)
 			refs.addRef(machine.Get("spec", "infrastructureRef"), controlPlane.Namespace)
 		}
@@ -75,8 +75,7 @@ func References(desired, base *model.Snapshot) []model.Reference {
 // before and after a change: a flag is a new problem only if the template that the pool leaves lacks it.
 func affectedOwners(desired, base *model.Snapshot) []*model.Object {
 	isDesired := func(ref model.Reference) bool {
-		_, found := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		return found
+		return desired.Find(ref) != nil
 	}
 	isAffected := func(o *model.Object) bool {
 		return kinds.HasVerdict(o.GroupKind()) && (isDesired(o.Reference()) || slices.ContainsFunc(machineReferences(o), isDesired))
@@ -84,7 +83,7 @@ func affectedOwners(desired, base *model.Snapshot) []*model.Object {
 
 	owners := lists.Filter(slices.Concat(desired.All(), base.All()), isAffected)
 	clusters := lists.FilterMap(owners, func(o *model.Object) (*model.Object, bool) {
-		return base.Get(ClusterKind, o.Namespace, model.Clusters{}.Of(o))
+		return base.Get(model.ClusterKind, o.Namespace, model.Clusters{}.Of(o))
 	})
 	return append(owners, clusters...)
 }
@@ -105,18 +104,18 @@ func isClusterInfrastructure(gk model.GroupKind) bool {
 // affectedClasses returns the classes that the input changes, or that one of its Clusters uses.
 func affectedClasses(desired, base *model.Snapshot) []className {
 	var out []className
-	for _, class := range desired.List(ClassKind, "") {
+	for _, class := range desired.List(model.ClusterClassKind, "") {
 		out = append(out, className{class.Namespace, class.Name})
 	}
 
-	for _, c := range desired.List(ClusterKind, "") {
+	for _, c := range desired.List(model.ClusterKind, "") {
 		out = append(out, classOf(c))
-		if old, ok := base.Get(ClusterKind, c.Namespace, c.Name); ok {
+		if old, ok := base.Get(model.ClusterKind, c.Namespace, c.Name); ok {
 			out = append(out, classOf(old))
 		}
 	}
 
-	for _, class := range base.List(ClassKind, "") {
+	for _, class := range base.List(model.ClusterClassKind, "") {
 		refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
 		refs.addClassTemplates(class.Get("spec"), class.Namespace)
 		for _, ref := range refs.found {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // RemediationTrigger is a value in a manifest that makes a MachineHealthCheck replace healthy machines,
@@ -96,7 +97,7 @@ func (m *assessment) newTriggers(o *model.Object) []RemediationTrigger {
 func triggersOf(o *model.Object) []RemediationTrigger {
 	// A bootstrap or infrastructure template annotates its own clones, not Machines.
 	reachesMachines := o.Group() == wellknown.ClusterAPIGroup || strings.Contains(o.Kind, "ControlPlane")
-	if !reachesMachines || o.GroupKind() == machineKind {
+	if !reachesMachines || o.GroupKind() == model.MachineKind {
 		return nil
 	}
 
@@ -110,10 +111,7 @@ func triggersOf(o *model.Object) []RemediationTrigger {
 // findTriggers searches a spec. Health checks and machine metadata are in many places, which
 // also differ between API versions.
 func findTriggers(v model.Value) []RemediationTrigger {
-	var out []RemediationTrigger
-	for _, item := range v.Items() {
-		out = append(out, findTriggers(item)...)
-	}
+	out := lists.FlatMap(v.Items(), findTriggers)
 
 	for key, field := range v.Fields() {
 		switch key {
@@ -161,7 +159,7 @@ func (m *assessment) remediationReason(p *pool) string {
 func maySelect(check *model.Object, p *pool) bool {
 	for key, wanted := range check.Get("spec", "selector", "matchLabels").Fields() {
 		poolLabel := p.new.Get("spec", "template", "metadata", "labels", key)
-		namesThisDeployment := p.Kind == MachineDeploymentKind.Kind && wanted.Text() == p.Name
+		namesThisDeployment := p.Kind == model.MachineDeploymentKind.Kind && wanted.Text() == p.Name
 		switch {
 		case key == controlPlaneLabel && p.Group == wellknown.ClusterAPIGroup:
 			return false

@@ -76,7 +76,7 @@ func (m *assessment) noteUnprovenRemoval(p *pool) {
 
 // hasDefaultSize reports whether Cluster API's webhook gives the updated pool a size if it has none.
 func (p *pool) hasDefaultSize() bool {
-	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
+	supportedKinds := []string{model.MachineDeploymentKind.Kind, model.MachinePoolKind.Kind, model.KubeadmControlPlaneKind.Kind}
 	return p.old != nil && p.Rolls != Refused && slices.Contains(supportedKinds, p.Kind)
 }
 
@@ -141,7 +141,7 @@ func (m *assessment) defaultReplicas(p *pool, oldSize int) (size int, descriptio
 
 	declared := m.scalingAfter(p).Declared
 	minSize, maxSize := poolspec.Number(declared.Min), poolspec.Number(declared.Max)
-	if p.Kind == KubeadmControlPlaneKind.Kind || minSize == nil || maxSize == nil {
+	if p.Kind == model.KubeadmControlPlaneKind.Kind || minSize == nil || maxSize == nil {
 		return 1, "1"
 	}
 	return max(*minSize, min(oldSize, *maxSize)), "the autoscaler's maximum"

@@ -45,7 +45,7 @@ func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 func serverSetFields(stored, manifest *model.Object) []model.Value {
 	owned := ownership.Of(stored, convertedLike)
 	fields := lists.Map(owned.Get("spec").Unowned(stored.Get("spec"), manifest.Get("spec")), valueOfField)
-	if stored.GroupKind() == KubeadmControlPlaneKind { // Its size is needed, as that of a MachineDeployment is.
+	if stored.GroupKind() == model.KubeadmControlPlaneKind { // Its size is needed, as that of a MachineDeployment is.
 		fields = lists.Filter(fields, func(field model.Value) bool { return field.Path() != "spec.replicas" })
 	}
 	if stored.Kind == "KubeadmConfig" && !owned.Certain() { // That kind is read without managedFields.

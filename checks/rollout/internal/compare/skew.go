@@ -9,7 +9,7 @@ import (
 // skewVersions returns the Kubernetes versions that a pool outside any topology and its control plane
 // have after the change. Unknown versions are zero.
 func (m *assessment) skewVersions(p *pool) (pool, controlPlaneVersion version.Version) {
-	if c := m.newStore.find(ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
+	if c := m.newStore.find(model.ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
 		controlPlaneVersion = ParseVersion(c.Get("spec", "topology", "version"))
 	} else if controlPlane := m.effectiveControlPlane(p); controlPlane != nil {
 		controlPlaneVersion = ParseVersion(VersionOf(controlPlane))
@@ -38,7 +38,7 @@ func (m *assessment) effectiveControlPlane(p *pool) *model.Object {
 // desiredControlPlane finds a pool's control plane through its Cluster's reference, or else by the
 // Cluster's name.
 func (m *assessment) desiredControlPlane(p *pool) *model.Object {
-	if c := m.newStore.find(ClusterKind, p.Namespace, p.Cluster); c != nil {
+	if c := m.newStore.find(model.ClusterKind, p.Namespace, p.Cluster); c != nil {
 		ref := c.Get("spec", "controlPlaneRef")
 		if o := m.newStore.find(model.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
 			return o
@@ -46,7 +46,7 @@ func (m *assessment) desiredControlPlane(p *pool) *model.Object {
 	}
 
 	for _, s := range m.newStore.layers {
-		for _, o := range s.List(KubeadmControlPlaneKind, p.Namespace) {
+		for _, o := range s.List(model.KubeadmControlPlaneKind, p.Namespace) {
 			if m.clusterIndex.Of(o) == p.Cluster {
 				return o
 			}

@@ -91,7 +91,7 @@ func (m *assessment) baseHasAllOfKind(o *model.Object, cluster string) bool {
 // refer to.
 func (m *assessment) observedMachines(o *model.Object) engine.Observed {
 	owned := m.childrenByOwner[o.Reference()]
-	if o.GroupKind() == MachineDeploymentKind {
+	if o.GroupKind() == model.MachineDeploymentKind {
 		return engine.Observed{MachineSets: readableData(owned)}
 	}
 

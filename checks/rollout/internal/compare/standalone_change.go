@@ -119,7 +119,7 @@ func (change *standaloneChange) cause(e edit) Cause {
 
 // orphansMachines reports whether a MachineDeployment's new selector no longer matches its Machines.
 func (change *standaloneChange) orphansMachines() bool {
-	if change.new.GroupKind() != MachineDeploymentKind || Equal(change.old.Get("spec", "selector"), change.new.Get("spec", "selector")) {
+	if change.new.GroupKind() != model.MachineDeploymentKind || Equal(change.old.Get("spec", "selector"), change.new.Get("spec", "selector")) {
 		return false
 	}
 	old, _ := objectData(change.old) // The comparison reports an object that cannot be read.

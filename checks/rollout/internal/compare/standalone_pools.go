@@ -12,7 +12,7 @@ import (
 func (m *assessment) addStandalonePools() {
 	evaluatedClusters := map[model.Reference]bool{}
 	for _, t := range m.topologies {
-		evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
+		evaluatedClusters[model.Reference{GroupKind: model.ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
 	}
 
 	for _, gk := range m.New.Kinds() {
@@ -40,7 +40,7 @@ func (m *assessment) addGeneratedPool(o *model.Object, evaluatedClusters map[mod
 		m.generatedInInput = append(m.generatedInInput, o) // rules check it for edits that will be reverted
 	}
 
-	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
+	cluster := model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
 	if !evaluatedClusters[cluster] {
 		p := m.newStandalonePool(o)
 		p.setOutcome(unchanged())
@@ -59,7 +59,7 @@ func (m *assessment) addPool(p *pool) {
 
 // isPoolKind reports whether objects of a kind are pools of workers, or control planes.
 func (m *assessment) isPoolKind(gk model.GroupKind) bool {
-	isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
+	isWorker := gk == model.MachineDeploymentKind || gk == model.MachinePoolKind
 	return isWorker || m.isControlPlaneKind(gk)
 }
 
@@ -93,7 +93,7 @@ func (m *assessment) isGenerated(o *model.Object) bool {
 
 	_, owned := labelled.Label(wellknown.TopologyOwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
-		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusterIndex.Of(o)); ok {
+		if c, ok := s.Get(model.ClusterKind, o.Namespace, m.clusterIndex.Of(o)); ok {
 			// Users may add their own worker pools to any Cluster, but not a control plane.
 			ofTopology := owned || m.isControlPlaneKind(o.GroupKind())
 			return ofTopology && c.Get("spec", "topology").Exists()

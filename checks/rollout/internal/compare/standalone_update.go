@@ -12,7 +12,7 @@ func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
 	case change.rolloutLogic != nil: // a MachineDeployment or KubeadmControlPlane
 		result = p.compareWithController(change)
 		p.orderRemedy = change.orderRemedy(result)
-	case p.new.GroupKind() == MachinePoolKind:
+	case p.new.GroupKind() == model.MachinePoolKind:
 		result = m.compareMachinePool(p)
 	default:
 		result = m.compareControlPlane(p)

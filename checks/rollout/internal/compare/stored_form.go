@@ -57,7 +57,7 @@ func isRespelledByCluster(stored *model.Object, e edit) bool {
 	case e.addsOrRemoves():
 		return e.value().Blank()
 	case strings.HasSuffix(strings.ToLower(path), "timeout"):
-		return durationOf(e.old) == durationOf(e.new)
+		return e.old.Duration() == e.new.Duration()
 	}
 	return false
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // TemplateChange is a field that differs in a template that a topology generates. It shows what an
@@ -77,7 +78,7 @@ func maskedText(text string) string {
 	if text == "" {
 		return ""
 	}
-	return maskedValue
+	return wording.HiddenValue
 }
 
 var identifiers = regexp.MustCompile(`\w+`)

@@ -1,10 +1,12 @@
 package compare
 
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
 // addTopologies evaluates every Cluster with spec.topology that the change reaches: those in the new
 // manifests, and existing ones whose ClusterClass or templates are edited. Other Clusters are only admitted.
 func (m *assessment) addTopologies() {
-	for _, c := range m.New.List(ClusterKind, "") {
-		old, _ := m.Base.Get(ClusterKind, c.Namespace, c.Name)
+	for _, c := range m.New.List(model.ClusterKind, "") {
+		old, _ := m.Base.Get(model.ClusterKind, c.Namespace, c.Name)
 		if !m.shouldCheck(c) {
 			continue
 		}
@@ -17,8 +19,8 @@ func (m *assessment) addTopologies() {
 		m.refuse(c, refusals...)
 	}
 
-	for _, c := range m.Base.List(ClusterKind, "") {
-		if _, inInput := m.New.Get(ClusterKind, c.Namespace, c.Name); inInput {
+	for _, c := range m.Base.List(model.ClusterKind, "") {
+		if _, inInput := m.New.Get(model.ClusterKind, c.Namespace, c.Name); inInput {
 			continue
 		}
 		if !hasTopology(c) || !m.shouldCheck(c) {

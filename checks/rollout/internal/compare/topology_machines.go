@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // readNewMachines records, for each pool of a Cluster's topology, what a new machine would be made from
@@ -68,11 +69,11 @@ func upgradedPools(step plan.Step) []poolKey {
 
 	var out []poolKey
 	for _, name := range slices.Concat(step.MachineDeployments...) {
-		out = append(out, poolKey{MachineDeploymentKind.Kind, name})
+		out = append(out, poolKey{model.MachineDeploymentKind.Kind, name})
 	}
 
 	for _, name := range slices.Concat(step.MachinePools...) {
-		out = append(out, poolKey{MachinePoolKind.Kind, name})
+		out = append(out, poolKey{model.MachinePoolKind.Kind, name})
 	}
 	return out
 }

@@ -3,7 +3,6 @@ package compare
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // poolKey identifies an entry of a topology. The zero value is the control plane.
@@ -21,23 +20,13 @@ func (k poolKey) String() string {
 	return k.kind + "/" + k.pool
 }
 
-// workerKinds are the kinds of worker pools, with their field in spec.topology.workers and the label
-// that holds an entry's name.
-var workerKinds = []struct {
-	kind                 model.GroupKind
-	listField, nameLabel string
-}{
-	{MachineDeploymentKind, "machineDeployments", wellknown.TopologyDeploymentNameLabel},
-	{MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
-}
-
 func controlPlaneEntry(c *model.Object) model.Value { return c.Get("spec", "topology", "controlPlane") }
 
 func workerEntries(c *model.Object) map[poolKey]model.Value {
 	out := map[poolKey]model.Value{}
-	for _, workerKind := range workerKinds {
-		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
-			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = e
+	for _, workerKind := range model.WorkerLists {
+		for _, e := range c.Get("spec", "topology", "workers", workerKind.Field).Items() {
+			out[poolKey{workerKind.Kind.Kind, e.Get("name").Text()}] = e
 		}
 	}
 	return out
@@ -49,9 +38,9 @@ func (t *topology) addPools() {
 	controlPlane := t.addEntryPool(controlPlaneKey, controlPlaneEntry(t.new), t.observedControlPlane())
 	t.identifyControlPlane(controlPlane)
 
-	for _, workerKind := range workerKinds {
-		for _, e := range spec.Get("workers", workerKind.listField).Items() {
-			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+	for _, workerKind := range model.WorkerLists {
+		for _, e := range spec.Get("workers", workerKind.Field).Items() {
+			key := poolKey{workerKind.Kind.Kind, e.Get("name").Text()}
 			t.addEntryPool(key, e, t.observedPool(key))
 		}
 	}
@@ -73,7 +62,7 @@ func (t *topology) identifyControlPlane(controlPlane *pool) {
 		controlPlane.Kind = controlPlane.observed.Kind
 		controlPlane.Hosted = !hasMachines(controlPlane.observed)
 	default:
-		controlPlane.Kind = KubeadmControlPlaneKind.Kind
+		controlPlane.Kind = model.KubeadmControlPlaneKind.Kind
 	}
 }
 
@@ -127,9 +116,9 @@ func (p *pool) bootstrapTemplate() *model.Object {
 	// Take the control plane's template, unless the pool has a worker class. Each pair of references is the
 	// field of v1beta2 and that of v1beta1.
 	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
-	for _, workerKind := range workerKinds {
-		for _, worker := range class.Find("spec", "workers", workerKind.listField).Items() {
-			if workerKind.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
+	for _, workerKind := range model.WorkerLists {
+		for _, worker := range class.Find("spec", "workers", workerKind.Field).Items() {
+			if workerKind.Kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
 				refs = []model.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
 			}
 		}

@@ -124,7 +124,7 @@ func (state *topologyState) generatedPool(key poolKey) (engine.Made, bool) {
 	}
 
 	pools := state.generated.MachinePools
-	if key.kind == MachineDeploymentKind.Kind {
+	if key.kind == model.MachineDeploymentKind.Kind {
 		pools = state.generated.MachineDeployments
 	}
 
@@ -180,9 +180,9 @@ func (state *topologyState) workerClass(kind string, entry model.Value) model.Va
 	if !state.hasClass() {
 		return model.Value{}
 	}
-	for _, workerKind := range workerKinds {
-		if workerKind.kind.Kind == kind {
-			return NamedItem(state.blueprint.class.Find("spec", "workers", workerKind.listField), entry.Find("class").Text())
+	for _, workerKind := range model.WorkerLists {
+		if workerKind.Kind.Kind == kind {
+			return NamedItem(state.blueprint.class.Find("spec", "workers", workerKind.Field), entry.Find("class").Text())
 		}
 	}
 	return model.Value{}

@@ -42,14 +42,10 @@ func pathsOfUnknownValues(o *model.Object) []string {
 }
 
 func pathsOfUnknownText(v model.Value) (paths []string) {
-	if v.IsScalar() && poolspec.IsUnknownText(v.Text()) {
-		return []string{v.Path()}
-	}
-	for _, item := range v.Items() {
-		paths = append(paths, pathsOfUnknownText(item)...)
-	}
-	for _, field := range v.Fields() {
-		paths = append(paths, pathsOfUnknownText(field)...)
+	for _, field := range v.Walk() {
+		if field.IsScalar() && poolspec.IsUnknownText(field.Text()) {
+			paths = append(paths, field.Path())
+		}
 	}
 	return paths
 }

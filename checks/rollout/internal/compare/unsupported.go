@@ -46,8 +46,8 @@ func retiredVersionNote(o *model.Object) model.NotEvaluated {
 func hasInlineTemplates(class *model.Object) bool {
 	spec := class.Get("spec")
 	slots := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane"), spec.Get("controlPlane", "machineInfrastructure")}
-	for _, workerKind := range workerKinds {
-		for _, worker := range spec.Get("workers", workerKind.listField).Items() {
+	for _, workerKind := range model.WorkerLists {
+		for _, worker := range spec.Get("workers", workerKind.Field).Items() {
 			slots = append(slots, worker.Get("bootstrap"), worker.Get("infrastructure"), worker.Get("template", "bootstrap"), worker.Get("template", "infrastructure"))
 		}
 	}

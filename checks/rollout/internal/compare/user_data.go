@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -116,7 +117,7 @@ func (e userDataEdit) cause() Cause {
 		}
 	}
 	return Cause{
-		Path: at.Path(), From: maskedValue, To: maskedValue, Position: e.source.At(at),
+		Path: at.Path(), From: wording.HiddenValue, To: wording.HiddenValue, Position: e.source.At(at),
 		Via: []string{e.source.Kind + " " + e.source.Namespace + "/" + e.source.Name}, UserData: e.source.Reference(),
 	}
 }
@@ -150,7 +151,7 @@ func (m *assessment) withUserDataEdits(result outcome, p *pool) outcome {
 // withServiceCIDR amends the outcome of a pool whose NodeadmConfig writes the Cluster's service CIDR into its user data.
 func (m *assessment) withServiceCIDR(result outcome, p *pool) outcome {
 	name := m.clusterIndex.Of(p.new)
-	old, changed := m.oldStore.find(ClusterKind, p.Namespace, name), m.newStore.find(ClusterKind, p.Namespace, name)
+	old, changed := m.oldStore.find(model.ClusterKind, p.Namespace, name), m.newStore.find(model.ClusterKind, p.Namespace, name)
 	if old == nil || changed == nil {
 		return result
 	}
@@ -175,7 +176,7 @@ func (m *assessment) withServiceCIDR(result outcome, p *pool) outcome {
 // the base lacks. That is always so for a live base.
 func (m *assessment) uncomparedUserDataNotes() []model.NotEvaluated {
 	var notes []model.NotEvaluated
-	for _, old := range m.Base.List(MachinePoolKind, "") {
+	for _, old := range m.Base.List(model.MachinePoolKind, "") {
 		if !ownership.IsFromCluster(old) {
 			continue
 		}

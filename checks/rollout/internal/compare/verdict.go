@@ -125,18 +125,7 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	if r.Pool == "" {
 		return topology.Get("controlPlane")
 	}
-
-	list := "machineDeployments"
-	if r.Kind == "MachinePool" {
-		list = "machinePools"
-	}
-
-	for _, entry := range topology.Get("workers", list).Items() {
-		if entry.Find("name").Text() == r.Pool {
-			return entry
-		}
-	}
-	return model.Value{}
+	return topology.Get("workers", model.WorkerListOf(r.Kind).Field).ItemWith("name", r.Pool)
 }
 
 // Empty reports whether a pool has no machine that could be replaced. It is false if an autoscaler may

@@ -140,12 +140,12 @@ func topologyVersion(c *model.Object) string {
 // hold on it or on an earlier pool.
 func deferredPools(c *model.Object) map[poolKey]bool {
 	out := map[poolKey]bool{}
-	for _, workerKind := range workerKinds {
+	for _, workerKind := range model.WorkerLists {
 		sequenceHeld := false
-		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
+		for _, e := range c.Get("spec", "topology", "workers", workerKind.Field).Items() {
 			annotations := e.Find("metadata", "annotations")
 			sequenceHeld = sequenceHeld || annotations.Find(wellknown.HoldUpgradeSequenceAnnotation).Present()
-			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = sequenceHeld || annotations.Find(wellknown.DeferUpgradeAnnotation).Present()
+			out[poolKey{workerKind.Kind.Kind, e.Get("name").Text()}] = sequenceHeld || annotations.Find(wellknown.DeferUpgradeAnnotation).Present()
 		}
 	}
 	return out

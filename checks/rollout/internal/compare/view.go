@@ -210,9 +210,9 @@ func SpecEdits(old, changed *model.Object) []Cause {
 // TopologyEntryName names the part of a Cluster's topology from which an object is generated.
 func TopologyEntryName(generated *model.Object) string {
 	entry := "spec.topology.controlPlane"
-	for _, workerKind := range workerKinds {
-		if name, ok := generated.Label(workerKind.nameLabel); ok {
-			entry = "entry " + name + " of spec.topology.workers." + workerKind.listField
+	for _, workerKind := range model.WorkerLists {
+		if name, ok := generated.Label(workerKind.NameLabel); ok {
+			entry = "entry " + name + " of spec.topology.workers." + workerKind.Field
 		}
 	}
 	return entry

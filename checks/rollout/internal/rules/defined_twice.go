@@ -17,7 +17,7 @@ var definedTwice = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for o, others := range change.OtherDefinitions() {
 		gk := o.GroupKind()
-		relevant := compare.IsRelevantKind(gk) || gk.Group == compare.NodePoolKind.Group
+		relevant := compare.IsRelevantKind(gk) || gk.Group == model.NodePoolKind.Group
 		definedAgain := relevant && len(others) > 0
 		if !definedAgain || !change.Selects(o) {
 			continue

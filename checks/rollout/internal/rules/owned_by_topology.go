@@ -19,7 +19,7 @@ var ownedByTopology = Rule{Meta: model.Meta{
 	Passes: sample.Update([]string{exampleWithTopologyLabels(sample.Workers{})}, []string{exampleWithTopologyLabels(sample.Workers{}), sample.Cluster{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range change.GeneratedInInput() {
-		old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+		old := change.Base.Find(o.Reference())
 		field, at, edited := compare.FirstEdit(old.Get("spec"), o.Get("spec"))
 		if !edited {
 			continue

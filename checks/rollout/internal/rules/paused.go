@@ -23,7 +23,7 @@ var whilePaused = Rule{Meta: model.Meta{
 		return
 	}
 
-	cluster := change.After.Find(compare.ClusterKind, p.Namespace, p.Cluster)
+	cluster := change.After.Find(model.ClusterKind, p.Namespace, p.Cluster)
 	pause := poolspec.PauseOf(p.Object, cluster, time.Time{})
 	if !pause.Active() {
 		return

@@ -38,10 +38,10 @@ var raisedTogether = Rule{Meta: model.Meta{
 	var f model.Finding
 	found := false
 	switch p.Kind {
-	case compare.MachineDeploymentKind.Kind:
+	case model.MachineDeploymentKind.Kind:
 		f = waitingFinding(p, controlPlane)
 		found = p.Rolls == compare.Yes
-	case compare.MachinePoolKind.Kind:
+	case model.MachinePoolKind.Kind:
 		f, found = overtakingFinding(change, p, controlPlane)
 	}
 

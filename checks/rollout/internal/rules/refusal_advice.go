@@ -76,7 +76,7 @@ func immutableFieldAdvice(o *model.Object, field string) string {
 	case strings.HasSuffix(o.Kind, "Template"):
 		// Old MachineSets still need the old template, so it must not simply be renamed.
 		return "put the edit into a copy of the template with a new name, and refer to the copy; keep " + o.Name + " as it was until the rollout has finished"
-	case strings.HasSuffix(o.Kind, "Pool"), o.GroupKind() == compare.MachineDeploymentKind:
+	case strings.HasSuffix(o.Kind, "Pool"), o.GroupKind() == model.MachineDeploymentKind:
 		return "restore " + field + newPoolAdvice
 	case strings.HasSuffix(o.Kind, "Cluster"), kinds.NamedLikeControlPlane(o.Kind):
 		return "restore " + field + "; do not recreate the " + o.Kind + " instead, because that can destroy the cluster"

@@ -82,15 +82,10 @@ func nearestField(o *model.Object, path string) model.Value {
 // fieldsNamed returns all fields with a name, at any depth.
 func fieldsNamed(v model.Value, name string) []model.Value {
 	var out []model.Value
-	for key, field := range v.Fields() {
+	for key, field := range v.Walk() {
 		if key == name {
 			out = append(out, field)
 		}
-		out = append(out, fieldsNamed(field, name)...)
-	}
-
-	for _, item := range v.Items() {
-		out = append(out, fieldsNamed(item, name)...)
 	}
 	return out
 }

@@ -58,7 +58,7 @@ var replicasReset = Rule{Meta: model.Meta{
 // field of its manifest if that is lower. Otherwise the returned field is absent. Pools of a topology
 // cannot have this conflict.
 func overriddenAutoscalerSize(p compare.Pool) (int, model.Value) {
-	standaloneDeployment := p.Kind == compare.MachineDeploymentKind.Kind && !p.InTopology()
+	standaloneDeployment := p.Kind == model.MachineDeploymentKind.Kind && !p.InTopology()
 	live := p.Old != nil && !p.Old.Rendered() // the old object comes from a cluster, not from a manifest
 	if !standaloneDeployment || !live {
 		return 0, model.Value{}

@@ -19,7 +19,7 @@ var selectorChanged = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{exampleWithSelector("b")}, []string{exampleWithSelector("a")}),
 	Passes: sample.Update([]string{exampleWithSelector("a")}, []string{exampleWithSelector("a")}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Kind != compare.MachineDeploymentKind.Kind || p.Rolls == compare.Refused {
+	if p.Kind != model.MachineDeploymentKind.Kind || p.Rolls == compare.Refused {
 		return
 	}
 	orphansMachines, err := engine.MachineDeployments{}.Strands(change.Before.Content(p.Old), change.After.Content(p.Object))

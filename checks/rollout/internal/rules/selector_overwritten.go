@@ -19,7 +19,7 @@ var selectorOverwritten = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{exampleSelectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{exampleSelectingName("prod-md-0")}, []string{sample.Workers{}.YAML()}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	acceptedDeployment := p.Kind == compare.MachineDeploymentKind.Kind && p.Rolls != compare.Refused
+	acceptedDeployment := p.Kind == model.MachineDeploymentKind.Kind && p.Rolls != compare.Refused
 	if !acceptedDeployment || change.IsGenerated(p.Object) {
 		return
 	}

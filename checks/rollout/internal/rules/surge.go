@@ -2,6 +2,7 @@ package rules
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -20,7 +21,7 @@ const quorumSize = 3
 func surgeStrategyOf(p compare.Pool, size int) (_ surgeStrategy, known bool) {
 	owner := p.After().Owner
 	createsFirst := poolspec.DecodedStrategy(owner.Kind, owner.Field).Unavailable(size) == 0
-	if owner.Kind == compare.MachineDeploymentKind.Kind {
+	if owner.Kind == model.MachineDeploymentKind.Kind {
 		return surgeStrategy{createsFirst: createsFirst, alternative: "if you set maxSurge: 0 and maxUnavailable: 1, the rollout would delete an old machine first and need no spare"}, true
 	}
 

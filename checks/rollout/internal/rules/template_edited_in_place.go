@@ -60,7 +60,7 @@ func standalonePoolObjects(change *compare.Change) []*model.Object {
 	}
 
 	for _, gk := range change.Base.Kinds() {
-		isWorker := gk == compare.MachineDeploymentKind || gk == compare.MachinePoolKind
+		isWorker := gk == model.MachineDeploymentKind || gk == model.MachinePoolKind
 		if !isWorker && !change.IsControlPlane(gk) {
 			continue
 		}
@@ -119,7 +119,7 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 // the edited template. The instances of a MachinePool get no such copy.
 func replacesAllMachines(change *compare.Change, owner *model.Object) bool {
 	for p := range change.StandalonePools() {
-		if p.Object == owner && owner.GroupKind() != compare.MachinePoolKind {
+		if p.Object == owner && owner.GroupKind() != model.MachinePoolKind {
 			return p.Rolls == compare.Yes && p.How == compare.Replace && len(p.Because) > 0 && !p.UnderWay && !p.Stuck
 		}
 	}

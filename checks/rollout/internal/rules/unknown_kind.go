@@ -31,7 +31,7 @@ var unknownKind = Rule{Meta: model.Meta{
 		if problem == "" || !change.Selects(o) {
 			continue
 		}
-		if old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name); old == nil || !compare.Same(old, o) {
+		if old := change.Base.Find(o.Reference()); old == nil || !compare.Same(old, o) {
 			out.Report(model.Finding{Message: problem + ", so the object is not evaluated", Object: o.Ref(), Position: o.At(o.Value)})
 		}
 	}

@@ -59,7 +59,7 @@ func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
 	for p := range change.AffectedPools() {
 		releases := coreReleases
 		switch {
-		case p.After().Bootstrap.Kind == compare.KubeadmControlPlaneKind.Kind:
+		case p.After().Bootstrap.Kind == model.KubeadmControlPlaneKind.Kind:
 			releases = controlPlaneReleases
 		case usesKubeadm(p.After()):
 			releases = bootstrapReleases

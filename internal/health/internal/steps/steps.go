@@ -167,13 +167,7 @@ func compareUnmet(a, b Unmet) int {
 func stuckSteps(in *Input, found UnmetList) UnmetList {
 	isHeld := waitsByDesign(in, found)
 
-	var out UnmetList
-	for _, unmet := range found {
-		if makesStuck(in, unmet, isHeld) {
-			out = append(out, unmet)
-		}
-	}
-	return out
+	return lists.Filter(found, func(unmet Unmet) bool { return makesStuck(in, unmet, isHeld) })
 }
 
 // makesStuck reports whether a step makes the pool Stuck. isHeld is true if the pool also waits by design, as

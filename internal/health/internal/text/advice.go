@@ -128,9 +128,9 @@ func adviceForExternalCause(t *tree.Tree, unmet steps.Unmet, link chain.Link) st
 		return adviceForControlPlane(t, link)
 	case link.Object == t.Pool.Object:
 		return strings.ReplaceAll(fixCondition, logsPlaceholder, logsOf(t, link.Object.Reference()))
-	case link.Object.GroupKind() == tree.DeploymentKind && conditions.IsDeleting(link.Object):
+	case link.Object.GroupKind() == model.DeploymentKind && conditions.IsDeleting(link.Object):
 		return adviceForDeletedController(t, unmet, link.Object)
-	case link.Object.GroupKind() == tree.DeploymentKind:
+	case link.Object.GroupKind() == model.DeploymentKind:
 		return "repair " + kindAndName(link.Object) + " first; to see why it is down, describe its pods: " +
 			shell.Command("kubectl describe pods -n %s %s", link.Object.Namespace, link.Object.Name) + model.ContextFlag(t.Pool.Object)
 	}

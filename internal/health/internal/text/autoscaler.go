@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // deliveryTools are the field managers that apply a manifest again whenever it drifts or syncs.
@@ -43,22 +42,11 @@ func isScaling(analysis cause.Analysis, h cause.Health) bool {
 }
 
 func topologyEntry(t *tree.Tree) model.Value {
-	list := "machineDeployments"
-	label := wellknown.TopologyDeploymentNameLabel
-	if t.Pool.Kind == "MachinePool" {
-		list = "machinePools"
-		label = wellknown.TopologyPoolNameLabel
-	}
-
-	entryName, inTopology := t.Pool.Label(label)
+	list := model.WorkerListOf(t.Pool.Kind)
+	entryName, inTopology := t.Pool.Label(list.NameLabel)
 	if !inTopology || t.Cluster == nil {
 		return model.Value{}
 	}
 
-	for _, entry := range t.Cluster.Find("spec", "topology", "workers", list).Items() {
-		if entry.Find("name").Text() == entryName {
-			return entry
-		}
-	}
-	return model.Value{}
+	return t.Cluster.Find("spec", "topology", "workers", list.Field).ItemWith("name", entryName)
 }

@@ -9,9 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// DeploymentKind is the kind of the controllers' Deployments.
-var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
-
 type installedController struct {
 	*provider.Controller
 	deployment model.Reference
@@ -32,14 +29,14 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 	// Each hosted cluster runs its own Cluster API.
 	isHosted := t.IsNodePool() || t.isHostedCluster()
 	if isHosted && group == wellknown.ClusterAPIGroup {
-		return referenceIfNamed(DeploymentKind, o.Namespace, "cluster-api")
+		return referenceIfNamed(model.DeploymentKind, o.Namespace, "cluster-api")
 	}
 	ofProvider := strings.HasSuffix(group, wellknown.ClusterAPIGroup) || strings.HasPrefix(group, "capi-provider.")
 	if isHosted && ofProvider {
-		return referenceIfNamed(DeploymentKind, o.Namespace, "capi-provider")
+		return referenceIfNamed(model.DeploymentKind, o.Namespace, "capi-provider")
 	}
 	if group == wellknown.HyperShiftGroup && o.Kind == "HostedControlPlane" {
-		return referenceIfNamed(DeploymentKind, o.Namespace, "control-plane-operator")
+		return referenceIfNamed(model.DeploymentKind, o.Namespace, "control-plane-operator")
 	}
 
 	relations := t.in.Relations
@@ -66,7 +63,7 @@ func (r *Relations) findController(kind, group string) model.Reference {
 
 	// The input lacks it, so assume the provider's default installation.
 	namespace, name, _ := strings.Cut(defaultDeployment(kind, group), "/")
-	return referenceIfNamed(DeploymentKind, namespace, name)
+	return referenceIfNamed(model.DeploymentKind, namespace, name)
 }
 
 func defaultDeployment(kind, group string) string {
@@ -92,7 +89,7 @@ func (t *Tree) ControllersNeededBy(o *model.Object) []model.Reference {
 	refs = append(refs, t.ControllerOf(o.Reference()), t.ControllerOf(t.Pool.Reference()))
 	if t.IsNodePool() && t.ClusterAPIPool != nil {
 		for _, name := range conditions.HostedComponents {
-			refs = append(refs, referenceIfNamed(DeploymentKind, t.ClusterAPIPool.Namespace, name))
+			refs = append(refs, referenceIfNamed(model.DeploymentKind, t.ClusterAPIPool.Namespace, name))
 		}
 	}
 	return refs

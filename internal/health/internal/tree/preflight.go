@@ -13,7 +13,7 @@ func (t *Tree) Preflight() preflight.Pool {
 	}
 
 	bootstrap := parseReference(t.Pool, t.MachineSpec().Find("bootstrap", "configRef"))
-	template, _ := t.in.Snapshot.Get(bootstrap.GroupKind, bootstrap.Namespace, bootstrap.Name)
+	template := t.in.Snapshot.Find(bootstrap)
 	return preflight.Pool{
 		Version:             version.ParseOrZero(t.MachineSpec().Find("version").Text()),
 		ControlPlaneVersion: version.ParseOrZero(t.ControlPlane.Find("spec", "version").Text()),

@@ -60,7 +60,7 @@ func (r *Relations) add(kind model.GroupKind, o *model.Object) {
 		r.healthChecks[key] = append(r.healthChecks[key], o)
 	case kind.Group == "", kind.Group == wellknown.ClusterAPIGroup:
 		// Core kinds cannot explain a problem, and Cluster API's are linked by the caller.
-	case kind == DeploymentKind:
+	case kind == model.DeploymentKind:
 		r.addController(o)
 		r.addOwned(o)
 	default:

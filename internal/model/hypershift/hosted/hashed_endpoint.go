@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Endpoint has the addresses of a HostedCluster's API server.
@@ -86,9 +87,5 @@ func (f EndpointForm) Text(e Endpoint) string {
 
 // HashedEndpoints writes an endpoint in every form.
 func HashedEndpoints(e Endpoint) []string {
-	var texts []string
-	for _, form := range EndpointForms() {
-		texts = append(texts, form.Text(e))
-	}
-	return texts
+	return lists.Map(EndpointForms(), func(form EndpointForm) string { return form.Text(e) })
 }

@@ -69,14 +69,14 @@ func MarkItems(list *model.Object, items []*model.Object) {
 	}
 	for i, o := range items {
 		if _, ok := o.Annotation(VersionAnnotation); !ok {
-			items[i] = editedCopy(o, func(n *yaml.Node) { Annotate(n, VersionAnnotation, Unversioned) })
+			items[i] = model.EditedCopy(o, func(n *yaml.Node) { Annotate(n, VersionAnnotation, Unversioned) })
 		}
 	}
 }
 
 // WithoutMarkers removes the marker annotations, so that they do not count as changes.
 func WithoutMarkers(o *model.Object) *model.Object {
-	return editedCopy(o, func(n *yaml.Node) {
+	return model.EditedCopy(o, func(n *yaml.Node) {
 		annotations := nodeAt(n, "metadata", "annotations")
 		removeKey(annotations, VersionAnnotation)
 		removeKey(annotations, PartAnnotation)

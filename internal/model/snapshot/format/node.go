@@ -4,17 +4,7 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
-
-func editedCopy(o *model.Object, edit func(*yaml.Node)) *model.Object {
-	n := o.Node()
-	out := *o
-	edit(n)
-	out.Value = model.NewValue(n)
-	return &out
-}
 
 func stringNode(value string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: value}

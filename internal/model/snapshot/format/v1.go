@@ -86,7 +86,7 @@ func WholeInV1(o *model.Object) bool { return v1Fields(o).stores("spec") }
 // Of a control plane, for example, the snapshot has spec.version but not spec.kubeadmConfigSpec. The result
 // keeps the snapshot's version, and has the kubeadmConfigSpec of base.
 func FillV1(o, base *model.Object) (whole *model.Object, filled bool) {
-	whole = editedCopy(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
+	whole = model.EditedCopy(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
 	return whole, filled
 }
 

@@ -16,9 +16,7 @@ import (
 // the findings of `check`. It returns nil if no policy is for the object's kind.
 func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Object, base cli.Base, checkFindings []model.Finding) (*objectResult, error) {
 	change := objectChange{after: obj}
-	if base.Snapshot != nil {
-		change.before, _ = base.Snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
-	}
+	change.before = base.Snapshot.Find(obj.Reference())
 	policies, err := o.runPolicies(ctx, change)
 	if err != nil || len(policies) == 0 {
 		return nil, err

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
@@ -107,10 +108,7 @@ func unknownCommandError(cmd *cobra.Command, word string) error {
 	if _, ok := catalog.Lookup(word); ok {
 		return fmt.Errorf("%sdid you mean '%s rules explain %s'?", text, cmd.Root().CommandPath(), word)
 	}
-	var names []string
-	for _, c := range cmd.Commands() {
-		names = append(names, c.Name())
-	}
+	names := lists.Map(cmd.Commands(), (*cobra.Command).Name)
 	if near, ok := model.ClosestWord(word, names); ok {
 		return fmt.Errorf("%sdid you mean '%s %s'?", text, cmd.CommandPath(), near)
 	}

@@ -68,11 +68,7 @@ func (o *SelectionOptions) ByField() (text string, matches func(*model.Object) b
 }
 
 func labelsOf(o *model.Object) labels.Set {
-	out := labels.Set{}
-	for key, v := range o.Get("metadata", "labels").Fields() {
-		out[key] = v.Text()
-	}
-	return out
+	return o.Get("metadata", "labels").TextMap()
 }
 
 // SelectedNamespace returns the namespace of -n. It returns "" with -A or without -n.

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -31,11 +30,11 @@ type completedKind struct {
 func completedKinds() []completedKind {
 	capi := []string{"v1beta2", "v1beta1"}
 	return []completedKind{
-		{nodepool.NodePoolKind, "np", []string{"v1beta1"}},
-		{pools.MachineDeploymentKind, "md", capi},
-		{pools.MachinePoolKind, "mp", capi},
-		{pools.KubeadmPlaneKind, "kcp", capi},
-		{pools.ClusterKind, "cluster", capi},
+		{model.NodePoolKind, "np", []string{"v1beta1"}},
+		{model.MachineDeploymentKind, "md", capi},
+		{model.MachinePoolKind, "mp", capi},
+		{model.KubeadmControlPlaneKind, "kcp", capi},
+		{model.ClusterKind, "cluster", capi},
 		{nodepool.HostedClusterKind, "hc", []string{"v1beta1"}},
 	}
 }
@@ -88,7 +87,7 @@ func kindsNamedBy(word string) (kinds []completedKind, isKind bool) {
 }
 
 func (k completedKind) isPool() bool {
-	return k.GroupKind != pools.ClusterKind && k.GroupKind != nodepool.HostedClusterKind
+	return k.GroupKind != model.ClusterKind && k.GroupKind != nodepool.HostedClusterKind
 }
 
 // objectNames returns the names of the objects of these kinds, from the cluster or the input files.

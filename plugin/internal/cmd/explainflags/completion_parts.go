@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -15,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-var machineKind = model.GroupKind{Group: pools.ClusterKind.Group, Kind: poolname.Machine}
+var machineKind = model.GroupKind{Group: model.ClusterKind.Group, Kind: poolname.Machine}
 
 // CompletePoolsAndParts also completes machine/NAME and node/NAME, which only explain accepts.
 func (o *Options) CompletePoolsAndParts(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
@@ -43,7 +42,7 @@ func (o *Options) partNames(ctx context.Context, kind string) []string {
 	if o.Live() {
 		objects = o.livePoolsAndMachines(ctx)
 	} else {
-		objects = o.objectsInFiles(ctx, []completedKind{{GroupKind: machineKind}, {GroupKind: pools.MachinePoolKind}})
+		objects = o.objectsInFiles(ctx, []completedKind{{GroupKind: machineKind}, {GroupKind: model.MachinePoolKind}})
 	}
 
 	if kind == poolname.Node {

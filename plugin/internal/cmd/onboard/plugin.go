@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -29,9 +30,7 @@ var (
 
 // complete fills the empty fields from this binary's build information, and validates them.
 func (p *Plugin) complete(build cli.Build) error {
-	if p.Repository == "" {
-		p.Repository = build.Repository
-	}
+	p.Repository = cmp.Or(p.Repository, build.Repository)
 	p.Repository = strings.TrimSuffix(strings.TrimSuffix(p.Repository, "/"), ".git")
 	if p.Version == "" {
 		p.Version = build.Commit

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // Release is a proposed entry for the setting "releases".
@@ -33,7 +32,7 @@ func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
 		return Release{}, false
 	}
 	r, ok := chart.ExampleRelease(u)
-	return Release{Name: mask(r.Name), Namespace: mask(r.Namespace), Chart: mask(r.Chart), Values: document.NonNil(lists.Map(r.Values, mask))}, ok
+	return Release{Name: mask(r.Name), Namespace: mask(r.Namespace), Chart: mask(r.Chart), Values: lists.NonNil(lists.Map(r.Values, mask))}, ok
 }
 
 // addRelease adds one entry for each chart. It numbers duplicate names, which the settings reject.

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
 // Survey lists the pools that the repository's work tree delivers, and the units (Kustomizations,
@@ -99,7 +98,7 @@ func NewSurvey(workTree *pipeline.Side, machineKinds []kinds.Link, mask func(str
 		s.clusterctlTemplates = append(s.clusterctlTemplates, lists.Map(target.ClusterctlTemplates(u), mask)...)
 		s.addRenderProblems(u, rendered, mask)
 	}
-	s.Unreadable = document.NonNil(lists.Distinct(s.Unreadable))
+	s.Unreadable = lists.NonNil(lists.Distinct(s.Unreadable))
 	return s
 }
 

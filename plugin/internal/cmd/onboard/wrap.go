@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
@@ -10,10 +11,7 @@ import (
 const pipedWidth = 100
 
 func lineWidth(style display.Style) int {
-	if style.Width == 0 {
-		return pipedWidth
-	}
-	return style.Width
+	return cmp.Or(style.Width, pipedWidth)
 }
 
 // wrapLine wraps a line, with a hanging indent for list items.

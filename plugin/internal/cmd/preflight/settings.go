@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
@@ -105,9 +106,9 @@ func customKindNotes(customKinds []string) []model.NotEvaluated {
 func parseMachineKinds(names []string) ([]model.GroupKind, error) {
 	var parsed []model.GroupKind
 	for _, name := range names {
-		kind, group, _ := strings.Cut(name, ".")
-		gk := model.GroupKind{Group: group, Kind: kind}
-		if len(validation.IsDNS1035Label(strings.ToLower(kind))) > 0 || !isCustomGroup(group) || manifest.IsWrapper(gk) {
+		kind := kinds.ParseKind(name)
+		gk := model.GroupKind{Group: kind.Group, Kind: kind.Kind}
+		if len(validation.IsDNS1035Label(strings.ToLower(gk.Kind))) > 0 || !isCustomGroup(gk.Group) || manifest.IsWrapper(gk) {
 			return nil, fmt.Errorf("machineKinds %q: name a custom resource of your own as Kind.group, or give the Job other kinds with -- --machine-kinds", name)
 		}
 		parsed = append(parsed, gk)

@@ -64,7 +64,7 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 	if len(object.Placeholders) == 0 && !o.Variables.Secret() {
 		return object
 	}
-	edited := manifest.EditedCopy(object, func(root *yaml.Node) {
+	edited := model.EditedCopy(object, func(root *yaml.Node) {
 		// A secret value may have been copied into any field. Mask turns it into the name of its variable.
 		manifest.VisitScalars(object.Value, func(v model.Value) {
 			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -88,7 +87,7 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 // awaitsManualReplacement reports whether the change may have outdated instances that the provider leaves to the
 // user. Unlike the strategy OnDelete, that need not be the user's choice, so the command must not succeed.
 func awaitsManualReplacement(p explainrun.Observed, change arrival.PoolArrival) bool {
-	return p.Object.GroupKind() == pools.MachinePoolKind && p.Hold == health.HoldOnDelete && !change.KeepsMachines
+	return p.Object.GroupKind() == model.MachinePoolKind && p.Hold == health.HoldOnDelete && !change.KeepsMachines
 }
 
 func rollingPools(observed *explainrun.Observation) map[model.Reference]bool {

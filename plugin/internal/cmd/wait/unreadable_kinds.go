@@ -24,7 +24,7 @@ func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes [
 				notes = append(notes, p.Message+": "+p.How)
 			}
 			continue
-		case p.Kind == nodepool.NodePoolKind, p.Kind == nodepool.HostedClusterKind:
+		case p.Kind == model.NodePoolKind, p.Kind == nodepool.HostedClusterKind:
 			needed = r.sawHyperShift || !r.sawClusterAPI
 		case explainrun.HidesPools(p.Kind):
 			needed = r.sawClusterAPI || !r.sawHyperShift
@@ -52,7 +52,7 @@ func (r *poller) rememberSelectedAPIs(observed *explainrun.Observation) {
 		r.sawClusterAPI = true
 	}
 	for _, p := range observed.Pools {
-		if p.Object.GroupKind() == nodepool.NodePoolKind {
+		if p.Object.GroupKind() == model.NodePoolKind {
 			r.sawHyperShift = true
 		} else {
 			r.sawClusterAPI = true

@@ -74,7 +74,7 @@ func outdatedControlPlanes(in Input) map[*model.Object]bool {
 	excludeNone := func(*model.Object) bool { return false }
 	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: runningVersion, Claimed: excludeNone}) {
 		isLive := !p.Object.Rendered()
-		if p.Object.GroupKind() != pools.KubeadmPlaneKind || !isLive {
+		if p.Object.GroupKind() != model.KubeadmControlPlaneKind || !isLive {
 			continue
 		}
 		p.Explain() // sets p.Findings

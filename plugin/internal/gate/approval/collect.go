@@ -36,7 +36,7 @@ type manifestCollector struct {
 // collect returns the excerpts of a pool's manifests, sorted by kind and name.
 func (s *manifestCollector) collect(pool rollout.Rollout) []*excerpt {
 	switch ref := definitionOf(pool); {
-	case ref.GroupKind == nodepool.NodePoolKind:
+	case ref.GroupKind == model.NodePoolKind:
 		s.includeNodePool(ref)
 	case isTopologyEntry(pool):
 		s.includeTopologyPool(ref, pool)
@@ -54,7 +54,7 @@ func (s *manifestCollector) existsOnlyInCluster(e *excerpt) bool {
 	// Rendered means that an object has neither a status nor a resourceVersion. Loading may have dropped an
 	// empty status, but existing approvals were computed with it, so AsRead brings it back.
 	isLive := !e.object.AsRead().Rendered()
-	return isLive && getObject(s.desired, e.object.Reference()) == nil
+	return isLive && s.desired.Find(e.object.Reference()) == nil
 }
 
 // include adds an excerpt with the fields that pick selects. Any references among those fields, such as an
@@ -82,7 +82,7 @@ func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 // spec, such as the one that selects the Windows image of an AzureMachinePool.
 func (s *manifestCollector) editedProviderAnnotations(o *model.Object) []Supplement {
 	description, isDescribed := provider.Lookup(o.Group(), o.Kind)
-	old := getObject(s.base, o.Reference())
+	old := s.base.Find(o.Reference())
 	if !isDescribed || old == nil {
 		return nil
 	}
@@ -95,8 +95,8 @@ func (s *manifestCollector) editedProviderAnnotations(o *model.Object) []Supplem
 
 // find returns an object as it will be after the change.
 func (s *manifestCollector) find(ref model.Reference) *model.Object {
-	o := getObject(s.base, ref)
-	if desired := getObject(s.desired, ref); desired != nil {
+	o := s.base.Find(ref)
+	if desired := s.desired.Find(ref); desired != nil {
 		o = cmp.Or(s.asWritten(ref).Object, desired)
 	}
 	if s.readsAsKubectl {
@@ -112,18 +112,10 @@ func (s *manifestCollector) asWritten(ref model.Reference) Written {
 	return s.manifestAsWritten(ref)
 }
 
-func getObject(s *model.Snapshot, ref model.Reference) *model.Object {
-	if s == nil {
-		return nil
-	}
-	o, _ := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	return o
-}
-
 // isRemoved reports whether the desired state no longer has the pool.
 func (s *manifestCollector) isRemoved(pool rollout.Rollout) bool {
 	ref := definitionOf(pool)
-	o := getObject(s.desired, ref)
+	o := s.desired.Find(ref)
 	if o == nil {
 		return pool.How == rollout.Deleted || s.find(ref) == nil
 	}
@@ -182,7 +174,7 @@ func (s *manifestCollector) includeNodePool(ref model.Reference) {
 	refInNamespace := func(kind model.GroupKind, name model.Value) model.Reference {
 		return model.Reference{GroupKind: kind, Namespace: ref.Namespace, Name: name.Text()}
 	}
-	isHyperShiftKey := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
+	isHyperShiftKey := func(key string) bool { return strings.HasPrefix(key, model.NodePoolKind.Group+"/") }
 	s.include(ref, func(e *excerpt) {
 		e.addFieldsExcept("spec", nodePool.Get("spec"), nodePoolInPlaceFields...)
 		e.addMetadata("metadata", nodePool.Value, isHyperShiftKey)

@@ -2,7 +2,6 @@ package approval
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -48,15 +47,7 @@ func (s *manifestCollector) includeTopologyPool(ref model.Reference, pool rollou
 
 // workerEntry finds an entry under "workers" of a topology or a class.
 func workerEntry(parent model.Value, pool rollout.Rollout, key, name string) model.Value {
-	list := "machineDeployments"
-	if pool.Kind == "MachinePool" {
-		list = "machinePools"
-	}
-	items := parent.Get("workers", list).Items()
-	if i := slices.IndexFunc(items, func(v model.Value) bool { return v.Get(key).Text() == name }); i >= 0 {
-		return items[i]
-	}
-	return model.Value{}
+	return parent.Get("workers", model.WorkerListOf(pool.Kind).Field).ItemWith(key, name)
 }
 
 // builtinVariableUse says which builtin variables the patches of a class read. With such a class, scaling or a

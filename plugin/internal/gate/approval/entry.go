@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Action is what an entry allows.
@@ -130,10 +131,5 @@ func (e Entry) hasSource(want Source) bool {
 }
 
 func (e Entry) sourceNamed(object string) (_ Source, found bool) {
-	for _, source := range e.Sources {
-		if source.Object == object {
-			return source, true
-		}
-	}
-	return Source{}, false
+	return lists.Find(e.Sources, func(source Source) bool { return source.Object == object })
 }

@@ -18,7 +18,7 @@ func (s *manifestCollector) collectWithFurtherDefinitions(pool rollout.Rollout) 
 		if len(further) == 0 {
 			continue
 		}
-		equalCopies := lists.GroupBy(append([]*model.Object{e.object}, further...), func(o *model.Object) string { return canonical(o.Value) })
+		equalCopies := lists.GroupBy(append([]*model.Object{e.object}, further...), func(o *model.Object) string { return o.Value.Canonical(nil) })
 		digests := lists.Map(equalCopies, func(same []*model.Object) string { return s.digestWith(pool, same[0]) })
 		e.supplements = append(slices.Clip(e.supplements), Supplement{
 			Name: "the definitions of " + e.id(), Digest: hash(lists.SortedUnique(digests)...), OnlyIfRecorded: true,

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // These lists name the fields that are updated in place, and so are left out of an approval's digest.
@@ -19,7 +20,7 @@ var (
 		"strategy.rollingUpdate", "rollout.strategy.rollingUpdate", "rolloutStrategy.rollingUpdate",
 	})
 	standaloneInPlaceFields = slices.Concat(poolInPlaceFields, scaling, []string{"template.metadata", "machineTemplate.metadata"},
-		withPrefix("template.spec.", machineInPlaceFields), withPrefix("machineTemplate.", machineInPlaceFields), withPrefix("machineTemplate.spec.", machineInPlaceFields))
+		lists.Prefixed("template.spec.", machineInPlaceFields), lists.Prefixed("machineTemplate.", machineInPlaceFields), lists.Prefixed("machineTemplate.spec.", machineInPlaceFields))
 	// scaling is how providers size their machine pools.
 	scaling               = []string{"minSize", "maxSize", "scaling", "autoscaling", "providerIDList"}
 	nodePoolInPlaceFields = []string{
@@ -31,13 +32,5 @@ var (
 	// gitOpsToolMetadata is what Flux, Argo CD, Helm and kubectl add on the way to a cluster.
 	gitOpsToolMetadata = regexp.MustCompile(`(fluxcd\.io|argoproj\.io|helm\.sh|(kubectl|config)\.kubernetes\.io|config\.k8s\.io|rollout-pin\.dev)/|^app\.kubernetes\.io/(instance|managed-by)$`)
 )
-
-func withPrefix(prefix string, paths []string) []string {
-	out := make([]string, len(paths))
-	for i, p := range paths {
-		out[i] = prefix + p
-	}
-	return out
-}
 
 func isHoldAnnotation(key string) bool { return slices.Contains(holdAnnotations, key) }

@@ -48,7 +48,7 @@ func (e *excerpt) asKubectlReading(secretFields []Reference) Supplement {
 //	version: v1.33.1 -> v1.33.2    Only kustomize sees this edit, so an approval of v0.16.0 covers it.
 //	<<: {version: v1.33.1}         Only kubectl would see an edit of this line.
 func (s *manifestCollector) editsMergedValues(o *model.Object) bool {
-	old := getObject(s.base, o.Reference())
+	old := s.base.Find(o.Reference())
 	if old == nil || !old.Rendered() {
 		return false // A cluster does not show how its objects were written.
 	}

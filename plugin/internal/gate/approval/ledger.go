@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Ledger has the approvals in a change and those in its base revision, by the pool that they are for. It
@@ -86,12 +87,7 @@ func (l *Ledger) IsUsedUp(e Entry) bool {
 
 // inBase returns an entry as the base has it.
 func (l *Ledger) inBase(e Entry) (_ Entry, found bool) {
-	for _, old := range l.base.find(e.Subject, e.Target) {
-		if old.IsVersionOf(e) {
-			return old, true
-		}
-	}
-	return Entry{}, false
+	return lists.Find(l.base.find(e.Subject, e.Target), func(old Entry) bool { return old.IsVersionOf(e) })
 }
 
 // Renew gives e a generation higher than those of the used entries for its subject, and of the entries

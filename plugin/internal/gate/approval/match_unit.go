@@ -54,7 +54,7 @@ func (m *Matcher) matchCoveringUnit(unit string, match matchFunc) (answer gate.A
 func (m *Matcher) DefiningUnits(r rollout.Rollout) []string {
 	var units []string
 	for _, snapshot := range []*model.Snapshot{m.Change.New, m.Change.Base} {
-		if o := getObject(snapshot, definitionOf(r)); o != nil {
+		if o := snapshot.Find(definitionOf(r)); o != nil {
 			units = append(units, o.Origin.Unit)
 		}
 	}
@@ -80,7 +80,7 @@ func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 // the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
 func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
 	isOfOtherUnit := func(userData model.Reference) bool { // User data has no excerpt.
-		o := getObject(m.Change.New, userData)
+		o := m.Change.New.Find(userData)
 		return o == nil || o.Origin.Unit != unit
 	}
 	if slices.ContainsFunc(editedUserData(r), isOfOtherUnit) {
@@ -93,7 +93,7 @@ func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) b
 
 // contributesToRollout reports whether the edit of one manifest is a reason why a pool needs an approval.
 func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Subject) bool {
-	old := getObject(m.Change.Base, o.Reference())
+	old := m.Change.Base.Find(o.Reference())
 	switch {
 	case old == o:
 		return false // The manifest is the base's own, so it is not edited.
@@ -104,7 +104,7 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 	}
 
 	differs := func(path string) bool {
-		return old == nil || canonical(old.Follow(path)) != canonical(o.Follow(path))
+		return old == nil || old.Follow(path).Canonical(nil) != o.Follow(path).Canonical(nil)
 	}
 	// r.Because lists the edited fields for which the pool rolls. For a NodePool, it has only the first.
 	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind { // Its causes are incomplete.
@@ -112,8 +112,4 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 	}
 	// Only the causes are compared, since a live object has defaults that a manifest lacks.
 	return slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return differs(c.Path) })
-}
-
-func canonical(v model.Value) string {
-	return v.Canonical(func(string, model.Value) bool { return false })
 }

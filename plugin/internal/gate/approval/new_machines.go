@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // keepsNewMachines reports whether a change alters nothing that the pool's new machines get.
@@ -72,7 +73,7 @@ var (
 	// timingFields say when and in which order machines are replaced.
 	timingFields = []string{"spec.paused", "spec.pausedUntil", "spec.management", "spec.strategy", "spec.rollout.strategy"}
 	// hostedControlPlaneFields are those of a HostedCluster that only its control plane and operators read.
-	hostedControlPlaneFields = withPrefix("spec.", strings.Fields(`auditWebhook autoNode channel controlPlaneRelease
+	hostedControlPlaneFields = lists.Prefixed("spec.", strings.Fields(`auditWebhook autoNode channel controlPlaneRelease
 		controllerAvailabilityPolicy etcd infrastructureAvailabilityPolicy kubeAPIServerDNSName labels monitoring nodeSelector
 		olmCatalogPlacement operatorConfiguration release secretEncryption serviceAccountSigningKey tolerations updateService
 		networking.apiServer.allowedCIDRBlocks configuration.apiServer.additionalCORSAllowedOrigins configuration.apiServer.audit

@@ -3,7 +3,6 @@ package approval
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -11,14 +10,14 @@ import (
 // isTopologyEntry reports whether a pool is an entry of a Cluster's topology. The verdict of such a pool
 // has no API group, but neither has that of a NodePool, Cluster or Namespace.
 func isTopologyEntry(pool rollout.Rollout) bool {
-	return pool.Group == "" && pool.Kind != nodepool.NodePoolKind.Kind && pool.Kind != model.ClusterKind.Kind && pool.Kind != "Namespace"
+	return pool.Group == "" && pool.Kind != model.NodePoolKind.Kind && pool.Kind != model.ClusterKind.Kind && pool.Kind != "Namespace"
 }
 
 // definitionOf names the object in which a pool is written.
 func definitionOf(pool rollout.Rollout) model.Reference {
 	switch {
-	case pool.Kind == nodepool.NodePoolKind.Kind:
-		return model.Reference{GroupKind: nodepool.NodePoolKind, Namespace: pool.Namespace, Name: pool.Name}
+	case pool.Kind == model.NodePoolKind.Kind:
+		return model.Reference{GroupKind: model.NodePoolKind, Namespace: pool.Namespace, Name: pool.Name}
 	case pool.Group == "":
 		return clusterOf(pool)
 	}

@@ -57,7 +57,7 @@ func (m *Matcher) Prediction(rule model.Meta, findings []*model.Finding, basis B
 	if rule.Assumes == model.AssumesState {
 		p.basis = basis // The tables are the same for every basis.
 	}
-	if o := cmp.Or(getObject(m.Change.New, ref), getObject(m.Change.Base, ref)); o != nil {
+	if o := cmp.Or(m.Change.New.Find(ref), m.Change.Base.Find(ref)); o != nil {
 		p.Unit = o.Origin.Unit
 		p.object.Owner = cmp.Or(o.Find("spec", "clusterName").Text(), ref.Name)
 	}

@@ -61,7 +61,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
 		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collectWithKubectlReading(r) }),
 	}
-	s.isLargePool = isLargePool(r, getObject(m.Change.Base, definitionOf(r)))
+	s.isLargePool = isLargePool(r, m.Change.Base.Find(definitionOf(r)))
 	if m.OwnerState != nil {
 		s.ownerState = m.OwnerState(r)
 	}

@@ -80,17 +80,6 @@ func (p Pair) withOwnPath() Pair {
 	return p
 }
 
-// Keys lists the keys of maps, each once, in the order in which they occur.
-func Keys(maps ...model.Value) []string {
-	var keys []string
-	for _, m := range maps {
-		for key := range m.Fields() {
-			keys = append(keys, key)
-		}
-	}
-	return lists.Distinct(keys)
-}
-
 // Fields pairs the given fields of two maps.
 func (p Pair) Fields(keys []string) []Part {
 	parts := make([]Part, len(keys))
@@ -101,7 +90,7 @@ func (p Pair) Fields(keys []string) []Part {
 }
 
 // AllFields pairs the fields that either map has, those of the new one first.
-func (p Pair) AllFields() []Part { return p.Fields(Keys(p.New, p.Old)) }
+func (p Pair) AllFields() []Part { return p.Fields(model.Keys(p.New, p.Old)) }
 
 // ItemsByIndex pairs the items of two lists by position. It is false if their lengths differ.
 func (p Pair) ItemsByIndex() ([]Part, bool) {

@@ -194,7 +194,7 @@ func (p *pool) siblingPatterns() []string {
 		return patterns
 	}
 
-	for _, entry := range p.objects.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", p.workerList()).Items() {
+	for _, entry := range p.objects.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", model.WorkerListOf(p.Kind).Field).Items() {
 		if entry.Find("name").Text() != p.topologyName() {
 			patterns = append(patterns, p.ownerPattern(p.entryPattern(entry)))
 		}

@@ -17,10 +17,8 @@ type managementObjects struct {
 
 // before returns an object as it is before the change, or nil.
 func (s managementObjects) before(ref model.Reference) *model.Object {
-	if s.Base != nil {
-		if o, found := s.Base.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
-			return o
-		}
+	if o := s.Base.Find(ref); o != nil {
+		return o
 	}
 	if outcome := s.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
 		return outcome.Old[0]

@@ -60,14 +60,6 @@ func (p *pool) settingLayers() []model.Value {
 
 func (p *pool) class() *model.Object { return p.objects.latest(model.ClassOf(p.definition)) }
 
-// workerList is the key of the pool's kind below workers.
-func (p *pool) workerList() string {
-	if p.Kind == machinePool {
-		return "machinePools"
-	}
-	return "machineDeployments"
-}
-
 // classEntry is the part of the ClusterClass for an entry of the pool's kind.
 func (p *pool) classEntry(entry model.Value) model.Value {
 	class := p.class()
@@ -78,12 +70,7 @@ func (p *pool) classEntry(entry model.Value) model.Value {
 		return class.Find("spec", "controlPlane")
 	}
 
-	for _, worker := range class.Find("spec", "workers", p.workerList()).Items() {
-		if worker.Find("class").Text() == entry.Find("class").Text() {
-			return worker
-		}
-	}
-	return model.Value{}
+	return class.Find("spec", "workers", model.WorkerListOf(p.Kind).Field).ItemWith("class", entry.Find("class").Text())
 }
 
 // specOf returns the spec of the object that ref refers to. In a topology, ref is in the class, and
@@ -138,14 +125,8 @@ func (p *pool) machineMetadata(part string) map[string]string {
 	return merged
 }
 
-// parseTimeout reads seconds or a text such as 10m. It is zero for anything else.
-func parseTimeout(value model.Value) time.Duration {
-	if seconds, isNumber := value.Int(); isNumber {
-		return max(0, time.Duration(seconds)*time.Second)
-	}
-	parsed, _ := time.ParseDuration(value.Text())
-	return max(0, parsed)
-}
+// parseTimeout is zero, which means no limit, for a negative or invalid value.
+func parseTimeout(value model.Value) time.Duration { return max(0, value.Duration()) }
 
 // strategy returns the pool's rollout strategy. It includes a maxSurge that somebody set in the
 // cluster, if applying the manifest leaves it there.

@@ -111,7 +111,7 @@ func (p *precedent) keepClustersOfRemainingPools() {
 // groupOf returns a key that similar NodePools share. A pool without a group is always judged.
 func groupOf(p verdict.Pool, mgmt management.Cluster, definitions []*apply.Outcome) (key string, hasGroup bool) {
 	isUnchangedManifest := func(ref model.Reference) bool {
-		o, old := mgmt.Scope.Outcome(ref), mgmt.FindInBase(ref)
+		o, old := mgmt.Scope.Outcome(ref), mgmt.Base.Find(ref)
 		return o != nil && !o.Changes() && len(o.Desired) == 1 && old != nil && old.Rendered()
 	}
 	poolName, clusterName := verdict.DefinitionOf(p.Rollout), verdict.ClusterOf(p.Rollout)

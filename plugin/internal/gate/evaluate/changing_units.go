@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
@@ -61,10 +62,7 @@ func unitsDeliveringChanges(change *pipeline.Change, mgmtFolder string, ref mode
 }
 
 func unitsInBase(o *apply.Outcome) []*target.Unit {
-	var units []*target.Unit
-	for _, rendered := range o.RenderedInBase {
-		units = append(units, rendered.Unit)
-	}
+	units := lists.Map(o.RenderedInBase, func(rendered target.DeliveredObject) *target.Unit { return rendered.Unit })
 	for _, rendered := range o.RenderedInHead {
 		units = append(units, rendered.Unit.BaseVersion())
 	}

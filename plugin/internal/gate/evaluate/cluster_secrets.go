@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // clusterSecretHazard warns of an edit of an Argo CD cluster Secret whose name and server cannot be
@@ -18,7 +17,7 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 		return ""
 	}
 
-	placeholder := manifest.SecretOf(c.new).Name
+	placeholder := kinds.SecretOf(c.new).Name
 	for _, u := range head {
 		if !isGeneratedForClusters(u) || !u.Definition.Mentions(placeholder) {
 			continue

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -45,7 +46,7 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 	if c.action == updated { // A removal harms no pool that stops reading the copy.
 		missing = slices.Concat(missing, r.missingInBase())
 	}
-	original := manifest.SecretOf(c.old)
+	original := kinds.SecretOf(c.old)
 	candidates := lists.Filter(missing, func(v missingValues) bool {
 		return v.GroupKind == original.GroupKind && v.Reference != original && r.readers().sharesCluster(v.reader, c.old)
 	})

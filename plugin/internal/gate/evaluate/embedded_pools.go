@@ -159,7 +159,7 @@ func unreadInstallerChange(ref model.Reference, reason string) Change {
 func hasApprovalOfOtherContent(mgmt management.Cluster, removal approvalRequest, options Options) bool {
 	subject := approval.UnitSubject(removal)
 	upToDate := []string{subject.Entry().Digest}
-	if desired := mgmt.FindInDesired(removal.Object.Reference()); desired != nil {
+	if desired := mgmt.Desired.Find(removal.Object.Reference()); desired != nil {
 		edit := removal
 		edit.Digest = objectReporter{mask: options.Approvals.mask}.digest(mgmt, &objectChange{action: created, new: desired})
 		upToDate = append(upToDate, approval.UnitSubject(edit).Entry().Digest)

@@ -72,7 +72,7 @@ func (d differ) Split(p diff.Pair) ([]diff.Part, bool) {
 // sections are the top-level fields that count, with the metadata first.
 func sections(object diff.Pair) []string {
 	keys := []string{"metadata"}
-	for _, key := range diff.Keys(object.New, object.Old) {
+	for _, key := range model.Keys(object.New, object.Old) {
 		if !slices.Contains([]string{"apiVersion", "kind", "metadata", "status", "sops"}, key) {
 			keys = append(keys, key)
 		}

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // riskOf says how a changed file may affect machines although no rendered output shows it, or returns nil.
@@ -54,7 +53,7 @@ func (d scriptInputDetector) howToEvaluate(file pipeline.ChangedFile) string {
 	before, after := file.Manifests()
 	isRedefinition := func(o *model.Object) bool {
 		return findInFile(before, o) == nil &&
-			slices.ContainsFunc(d.change.Scopes, func(s *pipeline.Scope) bool { return management.Find(o.Reference(), s.Base) != nil })
+			slices.ContainsFunc(d.change.Scopes, func(s *pipeline.Scope) bool { return s.Base.Find(o.Reference()) != nil })
 	}
 	switch {
 	case len(objectsOf(after)) == 0, after.Err != nil:
@@ -122,7 +121,7 @@ func objectsOf(file *manifest.File) []*model.Object {
 
 func existsUnchangedInBase(change *pipeline.Change, o *model.Object) bool {
 	for _, s := range change.Scopes {
-		if old := management.Find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
+		if old := s.Base.Find(o.Reference()); old != nil && len(changedFields(old, o)) == 0 {
 			return true
 		}
 	}

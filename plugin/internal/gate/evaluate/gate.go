@@ -180,7 +180,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Written {
 	object, digestsOfUnreadableFields := mgmt.Scope.AsRendered(ref)
 	return approval.Written{
-		Object:       cmp.Or(object, management.Find(ref, mgmt.Written)),
+		Object:       cmp.Or(object, mgmt.Written.Find(ref)),
 		Tokens:       digestsOfUnreadableFields,
 		HiddenInputs: hiddenBranchSupplements(mgmt, ref), // template branches that unreadable values may enable
 	}

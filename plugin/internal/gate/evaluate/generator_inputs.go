@@ -53,11 +53,7 @@ func (s poolSet) inputsIn(v model.Value, mode string) []string {
 	if isRawInput || v.Find("kind").Exists() && s.mayRead(model.NewObject(v.Node(), model.Origin{})) {
 		return []string{mode + manifest.Canonical(v)}
 	}
-	found := lists.FlatMap(v.Items(), func(item model.Value) []string { return s.inputsIn(item, mode) })
-	for _, field := range v.Fields() {
-		found = append(found, s.inputsIn(field, mode)...)
-	}
-	return found
+	return lists.FlatMap(v.Children(), func(child model.Value) []string { return s.inputsIn(child, mode) })
 }
 
 // usualArgoCDNamespaces are those in which Argo CD and OpenShift GitOps are installed by default.

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -45,7 +44,7 @@ func (c *objectChange) isHarmlessField(f field) bool {
 	switch gk := c.object().GroupKind(); {
 	case kinds.IsHost(gk), gk == capacity.HetznerHostKind: // Hetzner reads the disk hints only to choose, register and install a host.
 		return f.within(harmlessInHost)
-	case manifest.MakesSecret(gk):
+	case kinds.MakesSecret(gk):
 		return f.within(harmlessInSecretGenerator)
 	}
 	return false

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -24,7 +23,7 @@ func possibleDefaults(f *model.Finding, in mgmtInput) []string {
 	if isDescribed || kinds.RoleOf(ref.GroupKind) != kinds.InfrastructureCluster || !slices.Contains(in.withoutSchema, ref.Kind) {
 		return nil
 	}
-	stored, written := in.mgmt.FindInBase(ref), management.Find(ref, in.mgmt.Written)
+	stored, written := in.mgmt.Base.Find(ref), in.mgmt.Written.Find(ref)
 	if !ownership.IsFromCluster(stored) || written == nil || !ownership.HidesRemovals(stored) {
 		return nil
 	}
@@ -37,11 +36,11 @@ func topologyReplicasNotes(evaluated mgmtResult) []model.NotEvaluated {
 	mgmt := evaluated.mgmt
 	return lists.FilterMap(evaluated.Pools(), func(p verdict.Pool) (model.NotEvaluated, bool) {
 		ref := verdict.DefinitionOf(p.Rollout)
-		stored, written := mgmt.FindInBase(ref), management.Find(ref, mgmt.Written)
+		stored, written := mgmt.Base.Find(ref), mgmt.Written.Find(ref)
 		if !ownership.IsFromCluster(stored) || written == nil || p.TopologyEntry(written).Get("replicas").Exists() {
 			return model.NotEvaluated{}, false
 		}
-		replicas := p.TopologyEntry(mgmt.FindInDesired(ref)).Get("replicas")
+		replicas := p.TopologyEntry(mgmt.Desired.Find(ref)).Get("replicas")
 		if size, _ := replicas.Int(); size <= 1 || !ownership.HidesRemovals(stored) {
 			return model.NotEvaluated{}, false
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -71,7 +72,7 @@ func isUnknownInPlaceOf(u *target.Unit, o *model.Object) bool {
 	isChanged := func(gap render.Gap) bool {
 		return !gap.Excluded && gap.Extent == render.AnyObjects && !u.OtherSide.HasEqualGap(gap)
 	}
-	return slices.Contains(u.LookedUpObjects, manifest.SecretOf(o)) && slices.ContainsFunc(u.Gaps, isChanged)
+	return slices.Contains(u.LookedUpObjects, kinds.SecretOf(o)) && slices.ContainsFunc(u.Gaps, isChanged)
 }
 
 // EditsMachineDataOf reports whether a change edits a ConfigMap or Secret through which an unrendered unit
@@ -98,7 +99,7 @@ var generatedName = regexp.MustCompile(`-[245-9bcdfghkmt]{10}$`)
 // isKnownChangeOfData is true for a ConfigMap or Secret, unless it may only seem to change. A cluster or a
 // dump lacks the values of Secrets, and the objects that no pool needs.
 func (c *objectChange) isKnownChangeOfData(baseIsPlain bool) bool {
-	ref := manifest.SecretOf(c.object())
+	ref := kinds.SecretOf(c.object())
 	switch {
 	case ref.GroupKind != manifest.ConfigMap && ref.GroupKind != manifest.Secret:
 		return false

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // kappVersioned makes Carvel's kapp create a copy of an edited object under a new name, and put that
@@ -41,7 +40,7 @@ func (k *kapp) isRenamed(base *model.Snapshot, o *model.Object) bool {
 	if kinds.RoleOf(o.GroupKind()) != kinds.Template {
 		return false
 	}
-	old := management.Find(o.Reference(), base)
+	old := base.Find(o.Reference())
 	if old == nil {
 		return false
 	}

@@ -23,13 +23,11 @@ import (
 // A standalone MachineSet, which no MachineDeployment owns, never rolls: its template applies only to new
 // machines. But it loses machines if it is scaled down, or if a MachineDeployment adopts it.
 
-var machineSet = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
 
 // isStandaloneSet reports whether an object is a MachineSet that no MachineDeployment owns.
 func isStandaloneSet(o *model.Object) bool {
-	if _, labeled := o.Label(wellknown.ClusterAPIGroup + "/deployment-name"); labeled || o.GroupKind() != machineSet {
+	if _, labeled := o.Label(wellknown.ClusterAPIGroup + "/deployment-name"); labeled || o.GroupKind() != model.MachineSetKind {
 		return false
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
@@ -60,7 +58,7 @@ func adoptionHazard(mgmt management.Cluster, c *objectChange) string {
 	}
 	switch c.new.GroupKind() {
 	case model.MachineDeploymentKind:
-		for _, set := range objectsAfterChange(mgmt, machineSet, c.new.Namespace) {
+		for _, set := range objectsAfterChange(mgmt, model.MachineSetKind, c.new.Namespace) {
 			if mgmt.IsNew(set.Reference()) {
 				continue // it has no machines yet
 			}
@@ -68,7 +66,7 @@ func adoptionHazard(mgmt management.Cluster, c *objectChange) string {
 				return "its selector matches MachineSet " + set.Name + ", so the MachineDeployment may adopt that MachineSet and replace its machines"
 			}
 		}
-	case machineSet:
+	case model.MachineSetKind:
 		if c.old == nil {
 			return ""
 		}
@@ -86,7 +84,7 @@ func objectsAfterChange(mgmt management.Cluster, gk model.GroupKind, namespace s
 	for _, o := range mgmt.Base.List(gk, namespace) {
 		outcome := mgmt.Scope.Outcome(o.Reference())
 		gone := syncplan.Deletes(outcome)
-		if !gone && mgmt.FindInDesired(o.Reference()) == nil {
+		if !gone && mgmt.Desired.Find(o.Reference()) == nil {
 			out = append(out, o)
 		}
 	}
@@ -131,8 +129,8 @@ func selectsSet(pool, set *model.Object) bool {
 // other harmful edit. It says that nothing rolls, but lets the gate count the lost machines like those of a pool.
 func shrinkingMachineSets(mgmt management.Cluster, sizes *size.Reader) []verdict.Pool {
 	var out []verdict.Pool
-	for _, o := range mgmt.Desired.List(machineSet, "") {
-		old := mgmt.FindInBase(o.Reference())
+	for _, o := range mgmt.Desired.List(model.MachineSetKind, "") {
+		old := mgmt.Base.Find(o.Reference())
 		if old == nil || !mgmt.ShouldReport(o) {
 			continue
 		}

@@ -53,7 +53,7 @@ func manualEditsBehind(f *model.Finding, pools []verdict.Pool, mgmt management.C
 	}
 
 	edits := lists.FlatMap(objects, func(ref model.Reference) []ownership.ManualEdit {
-		stored, written := management.Find(ref, mgmt.Base), management.Find(ref, mgmt.Written)
+		stored, written := mgmt.Base.Find(ref), mgmt.Written.Find(ref)
 		if !ownership.IsFromCluster(stored) || written == nil {
 			return nil
 		}

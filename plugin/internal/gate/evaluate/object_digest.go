@@ -111,5 +111,5 @@ func asWritten(mgmt management.Cluster, c *objectChange) (*render.Object, map[st
 		written.Object = manifest.AsKustomizeReads(written.Object)
 		return &written, pipeline.UnreadableFieldDigests(rendered)
 	}
-	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(management.Find(ref, mgmt.Written), c.new))}, nil
+	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(mgmt.Written.Find(ref), c.new))}, nil
 }

@@ -40,7 +40,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		c.coverage = max(c.coverage, f.coverage[key])
 	}
 	if !c.isFurther {
-		c.written = management.Find(key.Reference, mgmt.Written)
+		c.written = mgmt.Written.Find(key.Reference)
 	}
 	c.base = baseKindOf(mgmt, c)
 	c.now = f.options.Now

@@ -70,7 +70,7 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 	var out []*objectChange
 	if len(mgmt.Scope.Outcomes()) == 0 { // plain manifests, which no unit delivers
 		for _, o := range mgmt.Desired.All() {
-			if c := compareObjects(mgmt.FindInBase(o.Reference()), o, ""); c != nil {
+			if c := compareObjects(mgmt.Base.Find(o.Reference()), o, ""); c != nil {
 				out = append(out, c)
 			}
 		}
@@ -129,10 +129,10 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 
 // changeOf turns what a sync does to an object into its change, or nil.
 func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
-	old := cmp.Or(mgmt.FindInBase(o.Reference), syncplan.First(o.Old))
-	changed := mgmt.FindInDesired(o.Reference)
+	old := cmp.Or(mgmt.Base.Find(o.Reference), lists.First(o.Old))
+	changed := mgmt.Desired.Find(o.Reference)
 	if isFurther(mgmt, o) {
-		old, changed = syncplan.First(o.Old), syncplan.First(o.Desired)
+		old, changed = lists.First(o.Old), lists.First(o.Desired)
 	}
 	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)

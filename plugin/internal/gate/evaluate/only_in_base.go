@@ -44,7 +44,7 @@ func otherOwnersOnlyInBase(mgmt management.Cluster) []*model.Object {
 }
 
 func isMissingManifest(o *model.Object, mgmt management.Cluster) bool {
-	return mgmt.ShouldReport(o) && !ownership.IsFromCluster(o) && mgmt.FindInDesired(o.Reference()) == nil
+	return mgmt.ShouldReport(o) && !ownership.IsFromCluster(o) && mgmt.Desired.Find(o.Reference()) == nil
 }
 
 // onlyInBaseFindings fails a gate for each of those objects, unless it is known to stay.

@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // kubectl saves an object as v1beta2, even if its manifest is v1beta1. Only the cluster can convert every kind, so
@@ -60,7 +59,7 @@ func otherVersionNotes(mgmtResults []mgmtResult, findings []model.Finding) []str
 		mgmt := evaluated.mgmt
 		resources := lists.SortedUnique(lists.FilterMap(mgmt.Desired.All(), func(o *model.Object) (string, bool) {
 			isRelevant := mgmt.Change.Live || hasError[o.Namespace]
-			if !isRelevant || !isStoredInOtherVersion(management.Find(o.Reference(), mgmt.Base), o) {
+			if !isRelevant || !isStoredInOtherVersion(mgmt.Base.Find(o.Reference()), o) {
 				return "", false
 			}
 			return o.Kind + "." + o.Version() + "." + o.Group(), true

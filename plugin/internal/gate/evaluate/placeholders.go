@@ -73,7 +73,7 @@ func withoutUnresolvedNames(desired, base *model.Snapshot) (*model.Snapshot, mis
 		if i < 0 {
 			return false
 		}
-		if management.Find(o.Reference(), base) != nil || !kinds.DescribesMachines(o.GroupKind()) {
+		if base.Find(o.Reference()) != nil || !kinds.DescribesMachines(o.GroupKind()) {
 			return false
 		}
 		p := o.Placeholders[i]

@@ -35,7 +35,7 @@ func (r *Result) AddPredictions(findings []model.Finding) {
 }
 
 func (a *acceptor) isAboutOwnObject(f *model.Finding) bool {
-	o := management.Find(f.Object.Reference(), a.scope.Desired, a.scope.Base)
+	o := model.FindIn(f.Object.Reference(), a.scope.Desired, a.scope.Base)
 	isDeleted := o == nil && a.scope.Outcome(f.Object.Reference()) != nil
 	return (f.Folder == "" || f.Folder == a.scope.Folder) && (isDeleted || o != nil && a.scope.Reports(o))
 }

@@ -32,7 +32,7 @@ func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
 // minimalNodePool starts from a copy of the HostedCluster, to keep its name, namespace and origin, and
 // replaces all of its YAML.
 func minimalNodePool(cluster *model.Object) *model.Object {
-	pool := manifest.EditedCopy(cluster, func(root *yaml.Node) {
+	pool := model.EditedCopy(cluster, func(root *yaml.Node) {
 		root.Content = nil
 		for path, text := range map[string]string{
 			"apiVersion":         cluster.APIVersion,

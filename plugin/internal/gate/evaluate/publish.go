@@ -54,7 +54,7 @@ func unknownNodePools(mgmt management.Cluster, nodePools []predict.Change, liste
 		if n.Rolls != nodepool.Unknown || slices.ContainsFunc(notes[ref], func(note model.NotEvaluated) bool { return mayExplain(note, n) }) {
 			continue
 		}
-		if o := mgmt.FindInDesired(ref); o != nil {
+		if o := mgmt.Desired.Find(ref); o != nil {
 			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: adviceForUnknownNodePool(mgmt, n)})
 		}
 	}
@@ -70,7 +70,7 @@ func mayExplain(note model.NotEvaluated, n predict.Change) bool {
 // adviceForUnknownNodePool offers the cluster as the base if that may give an answer. Only a live NodePool shows
 // which operator manages it and whether an edit is pending. It does not show what an unfamiliar field does.
 func adviceForUnknownNodePool(mgmt management.Cluster, n predict.Change) string {
-	old := mgmt.FindInBase(verdict.NodePoolOf(n))
+	old := mgmt.Base.Find(verdict.NodePoolOf(n))
 	if old == nil || management.CameFromAPIServer(old) || n.Field != "" {
 		return model.ReviewAdvice
 	}

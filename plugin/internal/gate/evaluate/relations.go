@@ -103,7 +103,7 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 		return
 	}
 	hiddenReader := r.whyReaderMayBeHidden(c)
-	if link, found := findInput(r.unrenderedInputs, ref, manifest.SecretOf(o)); found {
+	if link, found := findInput(r.unrenderedInputs, ref, kinds.SecretOf(o)); found {
 		c.relation = indirectInput
 		c.whyRelated = "this object is an input of " + link.unit + ", which was not rendered"
 		c.mayBeSelectedByLabels = link.Name == "" // A label selector has no name.
@@ -126,7 +126,7 @@ func (r *relations) classifyByContent(c *objectChange, hiddenReader string) {
 	case c.isPrunedInstaller():
 		c.relation = makesMachines
 		c.whyRelated = "the objects that it installed are unknown"
-	case c.coverage == verdictInput && manifest.SecretOf(c.object()).GroupKind == manifest.Secret:
+	case c.coverage == verdictInput && kinds.SecretOf(c.object()).GroupKind == manifest.Secret:
 		c.renderedBy = "a MachinePool" // It has the user data, and the pool's verdict shows the effect.
 	case hiddenReader != "":
 		c.relation, c.whyRelated = possibleInput, hiddenReader
@@ -155,7 +155,7 @@ func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 		if o == nil {
 			continue
 		}
-		switch why := r.clusterInputs().WhyMachineRelated(o.Reference(), manifest.SecretOf(o)); {
+		switch why := r.clusterInputs().WhyMachineRelated(o.Reference(), kinds.SecretOf(o)); {
 		case why == "":
 		case slices.Contains(r.clusterInputs().HostKinds(), o.GroupKind()):
 			return hostsMachines, why

@@ -117,9 +117,5 @@ func (s schemaDefault) wouldFill(v model.Value, keys []string) bool {
 		return s.wouldFill(v.Get(keys[0]), keys[1:])
 	}
 
-	below := slices.Clip(v.Items())
-	for _, value := range v.Fields() {
-		below = append(below, value)
-	}
-	return slices.ContainsFunc(below, func(item model.Value) bool { return s.wouldFill(item, keys[1:]) })
+	return slices.ContainsFunc(v.Children(), func(item model.Value) bool { return s.wouldFill(item, keys[1:]) })
 }

@@ -66,16 +66,10 @@ func (u *unwrapped) add(v model.Value, origin model.Origin) (isPlain bool) {
 		return u.addManifest(v, origin, nil) // The disputes of a nested object are those of its wrapper.
 	case v.IsScalar():
 		return u.addScalar(v.Tag(), v.Text(), origin)
-	default:
-		for _, field := range v.Fields() {
-			if !u.add(field, origin) {
-				return false
-			}
-		}
-		for _, item := range v.Items() {
-			if !u.add(item, origin) {
-				return false
-			}
+	}
+	for _, child := range v.Children() {
+		if !u.add(child, origin) {
+			return false
 		}
 	}
 	return true

@@ -20,7 +20,7 @@ func findDependencies(mgmt management.Cluster) dependencies {
 	for _, o := range mgmt.Base.All() {
 		outcome := mgmt.Scope.Outcome(o.Reference())
 		gone := syncplan.MayDelete(outcome)
-		if !gone && mgmt.FindInDesired(o.Reference()) == nil {
+		if !gone && mgmt.Desired.Find(o.Reference()) == nil {
 			after = append(after, o)
 		}
 	}

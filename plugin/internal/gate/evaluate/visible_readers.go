@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -50,7 +50,7 @@ func (x *readerIndex) sharesCluster(u *target.Unit, o *model.Object) bool {
 }
 
 func (x *readerIndex) isReadByWorkload(o *model.Object) bool {
-	return x.workloads.AnyReads(manifest.SecretOf(o), func(u *render.Unit) bool { return x.sharesCluster(x.unitOf[u], o) })
+	return x.workloads.AnyReads(kinds.SecretOf(o), func(u *render.Unit) bool { return x.sharesCluster(x.unitOf[u], o) })
 }
 
 func (x *readerIndex) isReadAsValues(o *model.Object) bool {

@@ -30,7 +30,7 @@ func WithArguments(o *model.Object, isSecret func(text string) bool) *model.Obje
 	if err != nil || isSecret(string(text)) {
 		return o // an edited patch is then listed as not evaluated
 	}
-	return manifest.EditedCopy(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
+	return model.EditedCopy(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
 }
 
 func fieldsOf(o *model.Object) func(path ...string) any {
@@ -94,7 +94,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 		return o
 	}
 
-	return manifest.EditedCopy(o, func(root *yaml.Node) {
+	return model.EditedCopy(o, func(root *yaml.Node) {
 		format.Scalars(root, func(field string, n *yaml.Node) {
 			documents, found := excerpts[field]
 			isEdited := isChecksum(n.Value) && n.Value != inBase[field]

@@ -170,7 +170,7 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 func (a *argoChecker) resourceAwaitingPrune() (model.Reference, bool) {
 	for _, resource := range a.app.Get("status", "resources").Items() {
 		if manifest.IsTrue(resource.Get("requiresPruning")) && !manifest.IsTrue(resource.Get("hook")) {
-			return referenceOf(resource), true
+			return manifest.ArgoResource(resource), true
 		}
 	}
 	return model.Reference{}, false

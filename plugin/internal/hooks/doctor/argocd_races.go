@@ -10,8 +10,8 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
@@ -134,7 +134,7 @@ func (a *argoChecker) syncedWithoutBarriers() bool {
 func (a *argoChecker) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
-		ref := referenceOf(resource)
+		ref := manifest.ArgoResource(resource)
 		isAuxiliary := kinds.Purpose(ref.GroupKind) != "" // such as a health check
 		affectsMachines := kinds.DescribesMachines(ref.GroupKind) && !isAuxiliary
 		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.preflight.Job) {
@@ -151,12 +151,6 @@ func (a *argoChecker) checkWaves() {
 	}
 	a.addProblem("the Application syncs "+subject+" without waiting for the Job's second run"+staleResultRisk,
 		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower sync wave", waveOf(a.preflight.Job)))
-}
-
-// referenceOf converts an entry of an Application's status.resources.
-func referenceOf(resource model.Value) model.Reference {
-	kind := model.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
-	return model.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
 }
 
 // jobRun is a Job in the record of a sync.

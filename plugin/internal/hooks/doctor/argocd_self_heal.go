@@ -112,10 +112,5 @@ func hasNullInValuesObject(app *model.Object) bool {
 // hasNullField reports whether a map at any depth has a null value. A merge patch keeps a null that is
 // an item of a list.
 func hasNullField(value model.Value) bool {
-	for _, field := range value.Fields() {
-		if field.Null() || hasNullField(field) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(value.Items(), hasNullField)
+	return value.Any(func(key string, field model.Value) bool { return key != "" && field.Null() })
 }

@@ -39,7 +39,7 @@ const (
 // coverageOf decides whether the rule hides a change of a field. It removes the ignored fields, as
 // Argo CD does, from the pool and from a copy with another size, and compares the results.
 func (r Rule) coverageOf(ctx context.Context, pool Pool, field sizeField) (coverage, error) {
-	resized := manifest.EditedCopy(pool.object, func(root *yaml.Node) {
+	resized := model.EditedCopy(pool.object, func(root *yaml.Node) {
 		size, _ := manifest.ValueAt(pool.object.Value, field.path).Int()
 		manifest.SetAt(root, field.path, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!int", Value: fmt.Sprint(size + 1)})
 	})

@@ -9,11 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
-
-var machineSetKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 
 // commonKinds are assumed for an Application whose objects are not known.
 var commonKinds = []model.GroupKind{
@@ -27,7 +26,7 @@ var commonKinds = []model.GroupKind{
 // HasSize reports whether objects of a kind set the number of machines of a pool.
 func HasSize(kind model.GroupKind) bool {
 	role := kinds.RoleOf(kind)
-	return role == kinds.Pool || role == kinds.ControlPlane || kind == machineSetKind || kind == model.ClusterKind
+	return role == kinds.Pool || role == kinds.ControlPlane || kind == model.MachineSetKind || kind == model.ClusterKind
 }
 
 // Pool is an object that sets the size of one pool or, for a Cluster with a topology, of several.
@@ -86,13 +85,10 @@ func SamplePools(rules []Rule) []Pool {
 }
 
 func describe(ref model.Reference) string {
-	switch {
-	case ref.Name == "":
+	if ref.Name == "" {
 		return "any " + ref.Kind
-	case ref.Namespace == "":
-		return ref.Kind + " " + ref.Name
 	}
-	return ref.Kind + " " + ref.Namespace + "/" + ref.Name
+	return wording.Object(ref.Kind, ref.Namespace, ref.Name)
 }
 
 // sizeField is a field that holds the size of a pool.

@@ -27,12 +27,7 @@ func SelfHeals(app *model.Object) bool {
 
 // ApplicationSetOf returns the name of the ApplicationSet that generated an Application, or "".
 func ApplicationSetOf(app *model.Object) string {
-	for _, owner := range app.Get("metadata", "ownerReferences").Items() {
-		if owner.Get("kind").Text() == manifest.ApplicationSet.Kind {
-			return owner.Get("name").Text()
-		}
-	}
-	return ""
+	return app.Get("metadata", "ownerReferences").ItemWith("kind", manifest.ApplicationSet.Kind).Get("name").Text()
 }
 
 // Generates reports whether an Application belongs to a set.

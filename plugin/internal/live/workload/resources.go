@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // need says when a resource is listed.
@@ -47,10 +48,5 @@ func (r resource) path() string {
 }
 
 func resourceOf(group, kind string) (resource, bool) {
-	for _, r := range resources {
-		if r.api.Group == group && string(r.kind) == kind {
-			return r, true
-		}
-	}
-	return resource{}, false
+	return lists.Find(resources, func(r resource) bool { return r.api.Group == group && string(r.kind) == kind })
 }

@@ -40,7 +40,7 @@ func (d *Check) pendingApprovals(pools []verdict.Pool) pendingApprovals {
 	bySubject := map[subject][]*model.Finding{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && d.isResolvedByApproval(f) && hasRemedy(f, model.RemedyApprove) {
-			key := subject{objectKey(f.Object), f.Subject, f.Folder}
+			key := subject{f.Object.Key(), f.Subject, f.Folder}
 			bySubject[key] = append(bySubject[key], f)
 		}
 	}

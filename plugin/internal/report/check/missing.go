@@ -41,7 +41,7 @@ func (d *Check) unapprovedFirst(units []Unit) []Unit {
 	isUnapproved := map[model.ObjectRef]bool{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && f.Suppressed == nil && gate.Approvable(f.Rule) {
-			isUnapproved[objectKey(f.Object)] = true
+			isUnapproved[f.Object.Key()] = true
 		}
 	}
 
@@ -123,10 +123,6 @@ func (d *Check) firstNote(ids []string, matches func(model.NotEvaluated) bool) (
 	return model.NotEvaluated{}, false
 }
 
-func objectKey(o *model.ObjectRef) model.ObjectRef {
-	return model.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-}
-
 func (u Unit) objectKey() model.ObjectRef {
 	return model.ObjectRef{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name}
 }
@@ -137,7 +133,7 @@ func objectKeyOfChange(c evaluate.Change) model.ObjectRef {
 
 // aboutObject selects the notes about an object.
 func aboutObject(object model.ObjectRef) func(model.NotEvaluated) bool {
-	return func(n model.NotEvaluated) bool { return n.Object != nil && objectKey(n.Object) == object }
+	return func(n model.NotEvaluated) bool { return n.Object != nil && n.Object.Key() == object }
 }
 
 func isPoolOrItsCluster(o *model.ObjectRef, r rollout.Rollout) bool {

@@ -61,7 +61,7 @@ func (v *Verdict) repeatsNodePoolCause() func(model.NotEvaluated) bool {
 		causes[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r.Summary()
 	}
 	return func(n model.NotEvaluated) bool {
-		return n.ID == unevaluatedChangeNoteID && n.Object != nil && causes[objectKey(n.Object)] == n.Because
+		return n.ID == unevaluatedChangeNoteID && n.Object != nil && causes[n.Object.Key()] == n.Because
 	}
 }
 

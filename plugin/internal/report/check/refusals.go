@@ -51,7 +51,7 @@ func (d *Check) admissionRefusals(refusedPools []rollout.Rollout) admissionRefus
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue
 		}
-		if object := objectKey(f.Object); !counted[object] {
+		if object := f.Object.Key(); !counted[object] {
 			counted[object] = true
 			refused.otherObjects = append(refused.otherObjects, object)
 		}

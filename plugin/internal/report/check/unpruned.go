@@ -30,7 +30,7 @@ func objectsOf(pools []rollout.Rollout) objectSet {
 	return set
 }
 
-func (s objectSet) has(o *model.ObjectRef) bool { return o != nil && s[objectKey(o)] }
+func (s objectSet) has(o *model.ObjectRef) bool { return o != nil && s[o.Key()] }
 
 // unprunedObjects leaves out a name that another folder has for a pool which is unknown for another reason.
 func unprunedObjects(unknownPools []rollout.Rollout) objectSet {

@@ -40,7 +40,7 @@ func (v *Verdict) otherFailuresText() string {
 func (v *Verdict) hasClauseFor(f *model.Finding) bool {
 	isError := f.Severity == model.Error
 	switch {
-	case isError && f.Object != nil && v.refused.all[objectKey(f.Object)]:
+	case isError && f.Object != nil && v.refused.all[f.Object.Key()]:
 		return true
 	case isUnknownRolloutFinding(f):
 		return v.unknown.mayRoll()

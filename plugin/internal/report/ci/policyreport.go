@@ -95,7 +95,7 @@ func (api policyAPI) report(doc document.Document, namespace string, results []j
 		summary[r["result"].(string)]++
 	}
 	return jsonObject{
-		"apiVersion": api.version, "kind": kind, "summary": summary, "results": document.NonNil(results),
+		"apiVersion": api.version, "kind": kind, "summary": summary, "results": lists.NonNil(results),
 		"metadata": jsonObject{"name": policyReportName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": reportLabels(doc.Command())}.withoutEmpty(),
 	}
 }

@@ -53,7 +53,7 @@ func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 			"newlineSequences":  []string{"\r\n", "\n"},
 			"tool":              jsonObject{"driver": sarifDriver(c, descriptors)},
 			"invocations":       []jsonObject{sarifInvocation(c, document.Notes(doc.NotEvaluated(), c.Style))},
-			"results":           document.NonNil(results),
+			"results":           lists.NonNil(results),
 		}},
 	}, "  ")
 }

@@ -68,7 +68,7 @@ func (b *Base) Head() Head { return Head{APIVersion, "Report", b.Name} }
 
 // Tail returns the Tail of a report.
 func (b *Base) Tail() Tail {
-	return Tail{NonNil(b.Result.Findings), NonNil(b.Result.NotEvaluated), b.Summary}
+	return Tail{lists.NonNil(b.Result.Findings), lists.NonNil(b.Result.NotEvaluated), b.Summary}
 }
 
 // Command returns the command's name.
@@ -105,14 +105,6 @@ func (b *Base) FindingsText(style display.Style) string {
 // Values is the inverse of lists.Pointers.
 func Values(list []*model.Finding) []model.Finding {
 	return lists.Map(list, func(f *model.Finding) model.Finding { return *f })
-}
-
-// NonNil returns the list, or an empty one that JSON shows as [].
-func NonNil[T any](list []T) []T {
-	if list == nil {
-		return []T{}
-	}
-	return list
 }
 
 // OutcomeText says whether the run passes, in the words with which a verdict begins.

@@ -3,10 +3,9 @@
 package document
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 )
 
@@ -71,9 +70,5 @@ func (c Context) Fails(f *model.Finding) bool {
 
 // RuleOf finds the description of a rule.
 func RuleOf(c Context, id string) (model.Meta, bool) {
-	i := slices.IndexFunc(c.Rules, func(m model.Meta) bool { return m.ID == id })
-	if i < 0 {
-		return model.Meta{}, false
-	}
-	return c.Rules[i], true
+	return lists.Find(c.Rules, func(m model.Meta) bool { return m.ID == id })
 }

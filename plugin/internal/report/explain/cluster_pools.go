@@ -25,7 +25,7 @@ func clusterPoolLine(p *pools.Pool) *Line {
 		operatorGeneration: "-",
 		platform:           "-",
 		upgradeType:        p.Rollout.How,
-		candidates:         document.NonNil(candidates),
+		candidates:         lists.NonNil(candidates),
 		findings:           p.Findings,
 		notEvaluated:       p.NotEvaluated,
 		now:                p.Now(),

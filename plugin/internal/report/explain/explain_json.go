@@ -19,14 +19,14 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 	out := explainJSON{
 		APIVersion:    document.APIVersion,
 		Kind:          "ExplainReport",
-		Overview:      document.NonNil(Statuses(d)),
-		NodePools:     document.NonNil(lists.Map(d.Pools, d.nodePoolJSON)),
-		ClusterPools:  document.NonNil(lists.Map(d.ClusterPools, d.clusterPoolJSON)),
+		Overview:      lists.NonNil(Statuses(d)),
+		NodePools:     lists.NonNil(lists.Map(d.Pools, d.nodePoolJSON)),
+		ClusterPools:  lists.NonNil(lists.Map(d.ClusterPools, d.clusterPoolJSON)),
 		StuckClusters: d.stuckClusters,
 		Secrets:       d.Secrets,
 		Since:         d.Since,
 		Findings:      d.Result.Findings,
-		NotEvaluated:  document.NonNil(d.Result.NotEvaluated),
+		NotEvaluated:  lists.NonNil(d.Result.NotEvaluated),
 		Summary:       d.summary,
 	}
 	if d.Shard != nil {
@@ -93,7 +93,7 @@ type poolName struct {
 func (d *Explain) nodePoolJSON(p *nodepool.Pool) nodePoolJSON {
 	payload := p.Payload
 	payload.Verified = cmp.Or(payload.Verified, nodepool.Unknown)
-	payload.Difference = document.NonNil(payload.Difference)
+	payload.Difference = lists.NonNil(payload.Difference)
 
 	out := nodePoolJSON{
 		NodePool:              poolName{Namespace: p.Namespace, Name: p.Name},
@@ -104,21 +104,21 @@ func (d *Explain) nodePoolJSON(p *nodepool.Pool) nodePoolJSON {
 		UpgradeType:           p.UpgradeType,
 		OperatorGeneration:    p.Operator,
 		State:                 p.State,
-		Candidates:            document.NonNil(p.Candidates),
+		Candidates:            lists.NonNil(p.Candidates),
 		EffectiveHash:         p.EffectiveHash,
 		Outdated:              p.Outdated,
 		Hashes:                p.Hashes,
 		Versions:              p.Versions,
 		Why:                   pools.WhyOfNodePool(p),
-		Decision:              document.NonNil(p.Decision),
+		Decision:              lists.NonNil(p.Decision),
 		Gates:                 p.Gates,
-		Secrets:               document.NonNil(p.Verdicts),
+		Secrets:               lists.NonNil(p.Verdicts),
 		Rollout:               p.Rollout,
 		Payload:               payload,
 		LastPass:              p.Pass,
-		Next:                  document.NonNil(p.Next),
-		Findings:              document.NonNil(p.Findings),
-		NotEvaluated:          document.NonNil(p.NotEvaluated),
+		Next:                  lists.NonNil(p.Next),
+		Findings:              lists.NonNil(p.Findings),
+		NotEvaluated:          lists.NonNil(p.NotEvaluated),
 	}
 	if d.Past {
 		out.Past = new(pools.PastOfNodePool(p))
@@ -137,8 +137,8 @@ type clusterPoolJSON struct {
 func (d *Explain) clusterPoolJSON(p *pools.Pool) clusterPoolJSON {
 	out := clusterPoolJSON{
 		Explanation:  p.Explanation,
-		Findings:     document.NonNil(p.Findings),
-		NotEvaluated: document.NonNil(p.NotEvaluated),
+		Findings:     lists.NonNil(p.Findings),
+		NotEvaluated: lists.NonNil(p.NotEvaluated),
 	}
 	if d.Past {
 		out.Past = new(p.Past())

@@ -22,7 +22,7 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	if p.Kind == "MachinePool" {
 		m.strategy = "decided by the provider"
 	}
-	cluster := m.getOrNoteMissing(pools.ClusterKind, p.Namespace, p.Cluster)
+	cluster := m.getOrNoteMissing(model.ClusterKind, p.Namespace, p.Cluster)
 	_, inTopology := o.Label(wellknown.TopologyOwnedLabel)
 	switch {
 	case inTopology && cluster != nil:
@@ -80,7 +80,7 @@ func (m *manifestFacts) addBootstrapTriggers(o *model.Object) {
 func (m *manifestFacts) addControlPlaneTriggers(o *model.Object) {
 	kind := provider.ControlPlane(o.Group(), o.Kind)
 	switch {
-	case o.GroupKind() == pools.KubeadmPlaneKind:
+	case o.GroupKind() == model.KubeadmControlPlaneKind:
 		m.triggers = []string{"spec.version, spec.kubeadmConfigSpec, " + rolloutAfterPath(o)}
 		m.noteMissingFileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
 	case kind.HasMachines():

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // comparisonText says for each pool what changed since an earlier input.
@@ -28,7 +29,7 @@ func comparisonText(c *since.Comparison, style display.Style) string {
 		if change.Change == since.Changed {
 			lines = append(lines, turnoverLines("machines", change.Machines)...)
 		}
-		if change.Change == since.Changed && change.Kind == nodepool.NodePoolKind.Kind {
+		if change.Change == since.Changed && change.Kind == model.NodePoolKind.Kind {
 			lines = append(lines, turnoverLines("Secrets", change.Secrets)...)
 		}
 		for _, text := range lines {

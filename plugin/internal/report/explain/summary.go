@@ -41,7 +41,7 @@ func footer(lines []*Line, style display.Style) []string {
 			"Clusters with issues: "+cmp.Or(clustersWithIssues(lines, style.Limit), "none"),
 			"Releases: "+releaseCountsText(lines, style.Limit))
 	}
-	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
+	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == model.NodePoolKind.Kind }) {
 		out = append(out, "OPERATOR: whether the HyperShift operator rolls nodes or defers the rollout when a change in the management cluster alters the nodes' payload.")
 	}
 	return append(out, noteParagraphs(lines, style.Limit)...)

@@ -82,7 +82,7 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 		Modules []Module        `json:"modules"`
 		Planned *planned.Answer `json:"planned,omitempty"`
 		document.Tail
-	}{d.Head(), document.NonNil(d.Modules), d.Planned, d.Tail()})
+	}{d.Head(), lists.NonNil(d.Modules), d.Planned, d.Tail()})
 }
 
 // Verdict says whether the run passes, which rules fail it, and what it could not examine.

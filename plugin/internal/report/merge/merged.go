@@ -177,6 +177,6 @@ func (m *Merged) MarshalJSON() ([]byte, error) {
 		Sources []Source                `json:"sources"`
 		Secrets []secretstate.Judgement `json:"secrets,omitempty"`
 		document.Tail
-	}{m.Head(), document.NonNil(m.Sources), m.secrets, m.Tail()})
+	}{m.Head(), lists.NonNil(m.Sources), m.secrets, m.Tail()})
 	return b.Bytes(), err
 }

@@ -2,6 +2,7 @@ package printer
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
@@ -19,7 +20,7 @@ func compact(doc document.Document) (any, error) {
 			delete(fields, "notEvaluated")
 		}
 	}
-	tree["findings"] = document.NonNil(document.Entries(doc.Findings(), display.Style{}))
-	tree["notEvaluated"] = document.NonNil(document.Notes(doc.NotEvaluated(), display.Style{Complete: true}))
+	tree["findings"] = lists.NonNil(document.Entries(doc.Findings(), display.Style{}))
+	tree["notEvaluated"] = lists.NonNil(document.Notes(doc.NotEvaluated(), display.Style{Complete: true}))
 	return tree, nil
 }

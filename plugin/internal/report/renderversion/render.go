@@ -81,7 +81,7 @@ func (r *Render) MarshalJSON() ([]byte, error) {
 		VersionPair{r.BaseVersion, r.HeadVersion},
 		r.SemanticVersion,
 		fingerprintPair{r.BaseFingerprint, r.HeadFingerprint},
-		r.Objects, document.NonNil(r.Changes),
+		r.Objects, lists.NonNil(r.Changes),
 		r.machineEffectText(), r.Tail(),
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
@@ -33,7 +34,7 @@ func (d *Report) Names() []string {
 func (d *Report) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"apiVersion": document.APIVersion, "kind": "Report", "command": d.Name, "summary": d.Summary,
-		"findings": document.NonNil(d.Result.Findings), "notEvaluated": document.NonNil(d.Result.NotEvaluated),
+		"findings": lists.NonNil(d.Result.Findings), "notEvaluated": lists.NonNil(d.Result.NotEvaluated),
 	})
 }
 

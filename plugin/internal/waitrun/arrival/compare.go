@@ -29,7 +29,7 @@ type liveValueRules struct{}
 
 func (liveValueRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	if p.New.IsMap() {
-		return p.Fields(diff.Keys(p.New)), true
+		return p.Fields(model.Keys(p.New)), true
 	}
 	if p.New.IsList() && !isUnset(p.Old) && !isUnset(p.New) {
 		return p.ItemsByIndex()

@@ -204,12 +204,7 @@ func isListedInSnapshot(kind model.GroupKind) bool {
 }
 
 func (p *poll) find(ref model.Reference) *model.Object {
-	for _, s := range []*model.Snapshot{p.fetched, p.input.Snapshot} {
-		if o, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
-			return o
-		}
-	}
-	return nil
+	return model.FindIn(ref, p.fetched, p.input.Snapshot)
 }
 
 // matchLivePools finds the live pools of each planned pool. The plan may name a pool by its own object,

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -69,7 +68,7 @@ type instanceRollout struct {
 
 // rollsInstances reports whether the change is certain to roll an existing MachinePool.
 func (p *Pool) rollsInstances() bool {
-	return p.Kind == pools.MachinePoolKind.Kind && p.rolls && p.Effect == Changed && !p.isOnlyUnblocked()
+	return p.Kind == model.MachinePoolKind.Kind && p.rolls && p.Effect == Changed && !p.isOnlyUnblocked()
 }
 
 // awaitInstances returns a delay for a MachinePool whose predicted rollout has not shown itself. isFollowed is

@@ -133,10 +133,7 @@ func (p *Plan) edits() []*edit {
 
 // references lists the edited objects, and the definitions and Clusters of the pools.
 func (p *Plan) references() []model.Reference {
-	var refs []model.Reference
-	for _, e := range p.edits() {
-		refs = append(refs, e.ref)
-	}
+	refs := lists.Map(p.edits(), func(e *edit) model.Reference { return e.ref })
 	for _, pool := range p.Pools {
 		refs = append(refs, pool.Definition, pool.Cluster)
 	}

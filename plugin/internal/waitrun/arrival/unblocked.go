@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // `check` assumes that the previous revision is applied and rolled out. If it was refused, or its rollout
@@ -34,10 +35,7 @@ type nonRollingPool struct {
 
 // addUnblockedPools adds the non-rolling pools whose rollout the change may start or unblock.
 func (p *planner) addUnblockedPools() error {
-	awaitedForAnotherPool := map[*edit]bool{}
-	for _, e := range p.Plan.edits() {
-		awaitedForAnotherPool[e] = true
-	}
+	awaitedForAnotherPool := lists.Set(p.Plan.edits())
 	changedByCluster := map[*pipeline.Scope]prerequisites{}
 	for _, mgmt := range p.change.Scopes {
 		changedByCluster[mgmt] = changedPrerequisites(mgmt)

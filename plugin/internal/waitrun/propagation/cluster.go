@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -91,7 +90,7 @@ func isManagedByTopology(p Pool, cluster *model.Object) bool {
 }
 
 func clusterOf(p Pool) model.Reference {
-	return model.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
 }
 
 // poolSpecDelay returns the delay of an edit of the pool itself, or of a MachinePool's instance group,
@@ -137,8 +136,8 @@ func topologyDelay(cluster *model.Object) Delay {
 // removalDelay is the delay of a pool that its topology no longer lists.
 func (pool topologyPool) removalDelay() Delay {
 	entry, _ := EntryOf(pool.Object)
-	for _, workers := range workerLists { // machineDeployments and machinePools
-		if workers.kind == pool.GroupKind() && !slices.Contains(workers.entries(pool.cluster), entry) {
+	for _, workers := range model.WorkerLists { // machineDeployments and machinePools
+		if workers.Kind == pool.GroupKind() && !slices.Contains(entryNames(pool.cluster, workers), entry) {
 			return newDelay(Underway, pool.cluster, "NotDeleted", "pool %s was removed from the topology, and is not deleted yet", entry)
 		}
 	}
@@ -150,9 +149,9 @@ func (pool topologyPool) versionDelay() Delay {
 	topology := pool.cluster.Get("spec", "topology")
 	want := topology.Get("version").Text()
 	entry, _ := EntryOf(pool.Object)
-	for _, workers := range workerLists {
-		for _, item := range topology.Get("workers", workers.field).Items() {
-			if workers.kind == pool.GroupKind() && item.Get("name").Text() == entry {
+	for _, workers := range model.WorkerLists {
+		for _, item := range topology.Get("workers", workers.Field).Items() {
+			if workers.Kind == pool.GroupKind() && item.Get("name").Text() == entry {
 				want = cmp.Or(item.Get("version").Text(), want) // a pool may pin its own version
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -146,9 +145,9 @@ func (t *poll) comparePool(pool topologyPool, desired *engine.Desired) compariso
 	entry, _ := EntryOf(pool.Object)
 	generated := desired.ControlPlane
 	switch pool.GroupKind() {
-	case pools.MachineDeploymentKind:
+	case model.MachineDeploymentKind:
 		generated = desired.MachineDeployments[entry]
-	case pools.MachinePoolKind:
+	case model.MachinePoolKind:
 		generated = desired.MachinePools[entry]
 	}
 	if pool.versionDelay().Stage != Arrived { // The pool awaits its upgrade.

@@ -80,10 +80,10 @@ func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 // keysWrittenByApply returns the keys of a map that an apply sets or removes. owned is the map's node in
 // managedFields, in which {"f:version": {}} means that the last apply set version, and {} the whole map.
 func keysWrittenByApply(p diff.Pair, owned model.Value) []string {
-	keys := diff.Keys(p.New)
-	ownedKeys := diff.Keys(owned)
+	keys := model.Keys(p.New)
+	ownedKeys := model.Keys(owned)
 	if owned.Present() && len(ownedKeys) == 0 && len(keys) > 0 { // A manager that owns a map, but none of its keys, owns the whole map.
-		return diff.Keys(p.New, p.Old)
+		return model.Keys(p.New, p.Old)
 	}
 	for _, key := range ownedKeys {
 		if name, isField := strings.CutPrefix(key, "f:"); isField {

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-var hostedControlPlaneKind = model.GroupKind{Group: nodepool.NodePoolKind.Group, Kind: "HostedControlPlane"}
+var hostedControlPlaneKind = model.GroupKind{Group: model.NodePoolKind.Group, Kind: "HostedControlPlane"}
 
 // validationConditions stop the operator's reconcile of a HostedCluster while they are False.
 var validationConditions = []string{"ValidConfiguration", "SupportedHostedCluster", "ValidReleaseImage"}

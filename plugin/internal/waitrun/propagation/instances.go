@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -171,7 +170,7 @@ func (r *instanceRefresh) nextInstanceTimeout(remaining int) time.Duration {
 
 // InstanceGroupOf names the instance group of a MachinePool. Other pools have none.
 func InstanceGroupOf(p Pool) model.Reference {
-	if p.GroupKind() != pools.MachinePoolKind {
+	if p.GroupKind() != model.MachinePoolKind {
 		return model.Reference{}
 	}
 	return referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))

@@ -15,9 +15,9 @@ func (t *poll) traceMissingPools(ctx context.Context) error {
 		return err
 	}
 	exists := map[entryKey]bool{}
-	for _, workers := range workerLists {
-		for _, o := range t.input.Snapshot.List(workers.kind, "") {
-			entry, _ := o.Label(workers.label)
+	for _, workers := range model.WorkerLists {
+		for _, o := range t.input.Snapshot.List(workers.Kind, "") {
+			entry, _ := o.Label(workers.NameLabel)
 			exists[entryKey{o.Kind, o.Namespace, o.Get("spec", "clusterName").Text(), entry}] = true
 		}
 	}
@@ -62,9 +62,9 @@ func (t *poll) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool)
 	case controlPlaneAbsent, controlPlane.Name == "" && hasTopology(cluster):
 		return newDelay(Underway, cluster, "NotCreated", "its control plane is not created yet")
 	}
-	for _, workers := range workerLists {
-		for _, entry := range workers.entries(cluster) {
-			if !exists[entryKey{workers.kind.Kind, cluster.Namespace, cluster.Name, entry}] {
+	for _, workers := range model.WorkerLists {
+		for _, entry := range entryNames(cluster, workers) {
+			if !exists[entryKey{workers.Kind.Kind, cluster.Namespace, cluster.Name, entry}] {
 				return newDelay(Underway, cluster, "NotCreated", "pool %s is not created yet", entry)
 			}
 		}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Pool is a pool with the name of its Cluster or HostedCluster.
@@ -93,7 +93,7 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 
 	var nodePools, clusterAPIPools []Pool
 	for _, p := range in.Pools {
-		if p.GroupKind() == nodepool.NodePoolKind {
+		if p.GroupKind() == model.NodePoolKind {
 			nodePools = append(nodePools, p)
 		} else {
 			clusterAPIPools = append(clusterAPIPools, p)
@@ -115,13 +115,10 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 
 // inputs are the pools' Clusters and HostedClusters, and what was fetched.
 func (t *poll) inputs() []*model.Object {
-	found := map[*model.Object]bool{}
-	for _, o := range t.fetched {
-		found[o] = true
-	}
+	found := lists.Set(slices.Collect(maps.Values(t.fetched)))
 	for _, p := range t.input.Pools {
-		kind := pools.ClusterKind
-		if p.GroupKind() == nodepool.NodePoolKind {
+		kind := model.ClusterKind
+		if p.GroupKind() == model.NodePoolKind {
 			kind = nodepool.HostedClusterKind
 		}
 		owner, _ := t.input.Snapshot.Get(kind, p.Namespace, p.Cluster)
@@ -164,10 +161,7 @@ func (t *poll) fetch(ctx context.Context, refs []model.Reference) error {
 
 // find returns an object from the snapshot or from those fetched, or nil.
 func (t *poll) find(ref model.Reference) *model.Object {
-	if o, ok := t.input.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
-		return o
-	}
-	return t.fetched[ref]
+	return cmp.Or(t.input.Snapshot.Find(ref), t.fetched[ref])
 }
 
 func (t *poll) fetchMissing(ctx context.Context, refs []model.Reference) error {

@@ -1,35 +1,20 @@
 package propagation
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// workerList is a list of pools in a topology, with the label that names a pool's entry.
-type workerList struct {
-	kind         model.GroupKind
-	field, label string
-}
-
-var workerLists = []workerList{
-	{pools.MachineDeploymentKind, "machineDeployments", wellknown.TopologyDeploymentNameLabel},
-	{pools.MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
-}
-
-func (workers workerList) entries(cluster *model.Object) []string {
-	var names []string
-	for _, entry := range cluster.Get("spec", "topology", "workers", workers.field).Items() {
-		names = append(names, entry.Get("name").Text())
-	}
-	return names
+func entryNames(cluster *model.Object, workers model.WorkerList) []string {
+	entries := cluster.Get("spec", "topology", "workers", workers.Field).Items()
+	return lists.Map(entries, func(entry model.Value) string { return entry.Get("name").Text() })
 }
 
 // EntryOf returns the name of a worker pool in its Cluster's topology. For a control plane, worker is false.
 func EntryOf(o *model.Object) (entry string, worker bool) {
-	for _, workers := range workerLists {
-		if o.GroupKind() == workers.kind {
-			entry, _ = o.Label(workers.label)
+	for _, workers := range model.WorkerLists {
+		if o.GroupKind() == workers.Kind {
+			entry, _ = o.Label(workers.NameLabel)
 			return entry, true
 		}
 	}

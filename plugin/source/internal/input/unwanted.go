@@ -41,7 +41,7 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 		if len(text) > 0 && manifest.MayBeMistyped(apiVersion, kind) {
 			return false
 		}
-		mayInstall := kind == install.DeploymentKind.Kind || kind == install.JobKind.Kind
+		mayInstall := kind == model.DeploymentKind.Kind || kind == install.JobKind.Kind
 		return !mayInstall || !install.MentionsController(text) // see isWantedController in package source
 	}
 }

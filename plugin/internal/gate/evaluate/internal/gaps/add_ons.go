@@ -81,7 +81,7 @@ func findReaders(change *pipeline.Change, machineKinds []kinds.Link) objectReade
 }
 
 func (r objectReaders) mayRead(o *render.Object) bool {
-	ref := manifest.SecretOf(o.Object) // An ExternalSecret is read through the Secret that it makes.
+	ref := kinds.SecretOf(o.Object) // An ExternalSecret is read through the Secret that it makes.
 	isInput := func(input kinds.Link) bool { return input.Names(ref) }
 	return r.inMachineSpecs[ref.Name] || kinds.AnyHasKind(r.machineKinds, o.GroupKind()) || slices.ContainsFunc(r.unitInputs, isInput)
 }

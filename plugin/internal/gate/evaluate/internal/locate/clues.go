@@ -85,12 +85,8 @@ func valuesAt(objects []*model.Object, field string) string {
 
 func texts(v model.Value) string {
 	var out strings.Builder
-	out.WriteString(v.Text() + "\n")
-	for _, field := range v.Fields() {
-		out.WriteString(texts(field))
-	}
-	for _, item := range v.Items() {
-		out.WriteString(texts(item))
+	for _, field := range v.Walk() {
+		out.WriteString(field.Text() + "\n")
 	}
 	return out.String()
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // refineInString moves the position of a cause from the start of a multi-line string, such as the line
@@ -30,8 +29,8 @@ func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference
 func (l *Locator) firstEditInLiteralBlock(cause rollout.Cause, objects []model.Reference) model.Position {
 	at := cause.Position
 	for _, ref := range objects {
-		old := l.mgmt.FindInBase(ref)
-		now := management.Find(ref, l.mgmt.Written)
+		old := l.mgmt.Base.Find(ref)
+		now := l.mgmt.Written.Find(ref)
 		if old == nil || now == nil {
 			continue
 		}
@@ -56,7 +55,7 @@ type changedScalars struct{}
 func (changedScalars) Split(p diff.Pair) ([]diff.Part, bool) {
 	switch {
 	case p.New.IsMap():
-		return p.Fields(diff.Keys(p.New)), true
+		return p.Fields(model.Keys(p.New)), true
 	case p.New.IsList():
 		return p.ItemsByIndex()
 	}

@@ -42,7 +42,7 @@ func (c Cluster) NeedsVerdict(o *model.Object) bool {
 	if !c.ShouldReport(o) {
 		return false
 	}
-	return c.IncludeAffected || Find(o.Reference(), c.Desired) != nil
+	return c.IncludeAffected || c.Desired.Find(o.Reference()) != nil
 }
 
 // OnlyReported drops the findings and notes about objects of the snapshots that are not reported.
@@ -56,15 +56,9 @@ func (c Cluster) omits(ref *model.ObjectRef, in []*model.Snapshot) bool {
 	if ref == nil {
 		return false
 	}
-	o := Find(ref.Reference(), in...)
+	o := model.FindIn(ref.Reference(), in...)
 	return o != nil && !c.ShouldReport(o)
 }
-
-// FindInBase returns an object as it is before the change, or nil.
-func (c Cluster) FindInBase(ref model.Reference) *model.Object { return Find(ref, c.Base) }
-
-// FindInDesired returns an object of the desired state, or nil.
-func (c Cluster) FindInDesired(ref model.Reference) *model.Object { return Find(ref, c.Desired) }
 
 // OutcomeOfPool says what the sync does to a pool, or to the Cluster whose topology has it. It may be nil.
 func (c Cluster) OutcomeOfPool(r *rollout.Rollout) *apply.Outcome {
@@ -72,14 +66,16 @@ func (c Cluster) OutcomeOfPool(r *rollout.Rollout) *apply.Outcome {
 }
 
 // Latest returns an object as it will be, or else as it was. It is nil if neither snapshot has it.
-func (c Cluster) Latest(ref model.Reference) *model.Object { return Find(ref, c.Desired, c.Base) }
+func (c Cluster) Latest(ref model.Reference) *model.Object {
+	return model.FindIn(ref, c.Desired, c.Base)
+}
 
 // IsNew reports whether an object does not exist before the change.
 func (c Cluster) IsNew(ref model.Reference) bool {
 	if o := c.Scope.Outcome(ref); o != nil {
 		return len(o.Old) == 0
 	}
-	return Find(ref, c.Base) == nil
+	return c.Base.Find(ref) == nil
 }
 
 // IsUnaffected reports whether an object, and all that it depends on, is the same in two compared revisions.
@@ -93,21 +89,8 @@ func (c Cluster) Existing() *model.Snapshot {
 	if c.BaseIsComplete {
 		return c.Base
 	}
-	lacking := lists.Filter(c.Desired.All(), func(o *model.Object) bool { return Find(o.Reference(), c.Base) == nil })
+	lacking := lists.Filter(c.Desired.All(), func(o *model.Object) bool { return c.Base.Find(o.Reference()) == nil })
 	return c.Base.With(lacking...)
-}
-
-// Find takes an object from the first snapshot that has it. A snapshot may be nil.
-func Find(ref model.Reference, snapshots ...*model.Snapshot) *model.Object {
-	for _, s := range snapshots {
-		if s == nil {
-			continue
-		}
-		if o, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
-			return o
-		}
-	}
-	return nil
 }
 
 // CameFromAPIServer is true for a live or dumped object, and false for a manifest.

@@ -38,7 +38,7 @@ func (addition addedPart) reason() wording.Reason {
 // missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
 // themselves.
 func (c *checker) addsMissingPart(referrer *model.Object, part kinds.Part) bool {
-	isAdded := c.Mgmt.FindInBase(part.Reference) == nil && c.Mgmt.FindInDesired(part.Reference) != nil
+	isAdded := c.Mgmt.Base.Find(part.Reference) == nil && c.Mgmt.Desired.Find(part.Reference) != nil
 	if !isAdded {
 		return false
 	}

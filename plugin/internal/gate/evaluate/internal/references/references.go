@@ -49,7 +49,7 @@ func Follow(in Input) Result {
 	var found model.Result
 	var added []addedPart
 	for _, referrer := range c.referrers() {
-		oldParts := kinds.Parts(mgmt.FindInBase(referrer.Reference()))
+		oldParts := kinds.Parts(mgmt.Base.Find(referrer.Reference()))
 		for _, part := range kinds.Parts(referrer) {
 			isNewReference := !kinds.ContainsPart(oldParts, part.Reference)
 			if missing, isBroken := c.unresolved(referrer, part, isNewReference); isBroken {

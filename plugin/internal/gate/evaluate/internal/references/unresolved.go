@@ -2,14 +2,13 @@ package references
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // A MachineDeployment whose infrastructureRef names a missing template cannot create machines. This file
@@ -47,7 +46,7 @@ func (c *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *
 	}
 
 	perhapsIntended := c.unused().findSimilar(part)
-	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: perhapsIntended}
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: lists.First(outcome.Old), Similar: perhapsIntended}
 	if c.mayOutlivePruning(referrer, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	} else if apply.UnprunedOf(outcome) != nil {
@@ -110,7 +109,7 @@ func (c *checker) checkDangling(referrer *model.Object, part kinds.Part) (delive
 // resolvedInBaseRevision reports whether a reference named an object of the repository before it was edited.
 // The author has then probably forgotten to commit the new object.
 func (c *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part) bool {
-	old := c.Mgmt.FindInBase(referrer.Reference())
+	old := c.Mgmt.Base.Find(referrer.Reference())
 	if old == nil || !c.Mgmt.Change.ComparesRevisions() {
 		return false
 	}
@@ -122,7 +121,7 @@ func (c *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part
 		if old.APIVersion != referrer.APIVersion { // references have other paths in another API version
 			isSameReference = earlier.GroupKind == part.GroupKind
 		}
-		return isSameReference && c.Mgmt.FindInBase(earlier.Reference) != nil
+		return isSameReference && c.Mgmt.Base.Find(earlier.Reference) != nil
 	})
 }
 
@@ -138,16 +137,9 @@ func (c *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) boo
 	}
 	namePath := part.At.Get("name").Path()
 	unreadableFields := outcome.RenderedInHead[0].Opaque
-	return slices.ContainsFunc(unreadableFields, func(unreadable render.Opaque) bool { return covers(unreadable.Field, namePath) })
-}
-
-// covers reports whether path is that of field, or of one of its parents.
-func covers(path, field string) bool {
-	rest, found := strings.CutPrefix(field, path)
-	if !found {
-		return false
-	}
-	return rest == "" || strings.ContainsAny(rest[:1], ".[")
+	return slices.ContainsFunc(unreadableFields, func(unreadable render.Opaque) bool {
+		return unreadable.Field != "" && model.IsAtOrBelow(namePath, unreadable.Field)
+	})
 }
 
 // kindMayBeUnread reports whether the input may have objects of a kind that the parser skipped.
@@ -163,7 +155,7 @@ func (c *checker) kindMayBeUnread(gk model.GroupKind) bool {
 func (c *checker) inputHasOtherParts(referrer *model.Object) bool {
 	mgmt := c.Mgmt
 	for _, part := range kinds.Parts(referrer) {
-		if mgmt.FindInDesired(part.Reference) != nil {
+		if mgmt.Desired.Find(part.Reference) != nil {
 			return true
 		}
 	}
@@ -171,8 +163,8 @@ func (c *checker) inputHasOtherParts(referrer *model.Object) bool {
 		return false
 	}
 
-	for _, part := range kinds.Parts(mgmt.FindInBase(referrer.Reference())) {
-		if mgmt.FindInBase(part.Reference) != nil {
+	for _, part := range kinds.Parts(mgmt.Base.Find(referrer.Reference())) {
+		if mgmt.Base.Find(part.Reference) != nil {
 			return true
 		}
 	}

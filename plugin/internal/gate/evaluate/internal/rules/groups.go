@@ -127,7 +127,7 @@ func liftRefusals(clusters []upgrade.Judged, admitted map[model.Reference]bool) 
 
 // withCRDs adds the CRDs that a snapshot lacks. The CRD of Clusters shows whether pools can pin their own version.
 func withCRDs(state *model.Snapshot, crds []*model.Object) *model.Snapshot {
-	missing := lists.Filter(crds, func(o *model.Object) bool { return management.Find(o.Reference(), state) == nil })
+	missing := lists.Filter(crds, func(o *model.Object) bool { return state.Find(o.Reference()) == nil })
 	if len(missing) == 0 {
 		return state
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -55,7 +54,7 @@ func withoutOverlaidRefusals(mgmt management.Cluster, out Output) Output {
 // object, the change must have removed that field: no overlay makes an edit of an immutable field valid.
 func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 	ref := f.Object.Reference()
-	o, old := mgmt.FindInDesired(ref), mgmt.FindInBase(ref)
+	o, old := mgmt.Desired.Find(ref), mgmt.Base.Find(ref)
 	if f.Rule != "admission/refused" || o == nil {
 		return false
 	}
@@ -71,7 +70,7 @@ func mayBePreventedByOverlay(mgmt management.Cluster, f model.Finding) bool {
 // MayBeOverlaid reports whether a ytt overlay may write a field of an object, a part of that field, or its parent.
 func MayBeOverlaid(mgmt management.Cluster, ref model.Reference, field string) bool {
 	return slices.ContainsFunc(overlaidFields(mgmt, ref), func(path string) bool {
-		return crd.IsAtOrBelow(path, field) || crd.IsAtOrBelow(field, path)
+		return model.IsAtOrBelow(path, field) || model.IsAtOrBelow(field, path)
 	})
 }
 

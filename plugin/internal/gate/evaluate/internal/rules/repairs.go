@@ -72,7 +72,7 @@ func separatorRepair(mgmt management.Cluster, old *model.Object) (repair, bool) 
 }
 
 func isStillDamaged(mgmt management.Cluster, old *model.Object) bool {
-	o := mgmt.FindInDesired(old.Reference())
+	o := mgmt.Desired.Find(old.Reference())
 	outcome := mgmt.Scope.Outcome(old.Reference())
 	isOnlyKept := outcome != nil && len(outcome.RenderedInHead) == 0 // Without pruning, the old manifest stays desired.
 	return o != nil && len(o.Duplicates) > 0 && !isOnlyKept
@@ -80,7 +80,7 @@ func isStillDamaged(mgmt management.Cluster, old *model.Object) bool {
 
 func duplicateKeyRepair(mgmt management.Cluster, old *model.Object) (repair, bool) {
 	found := repair{old: old, fault: "has the key " + old.Duplicates[0].Path + " twice"}
-	if o := mgmt.FindInDesired(old.Reference()); o != nil && !mgmt.IsUnaffected(old.Reference()) {
+	if o := mgmt.Desired.Find(old.Reference()); o != nil && !mgmt.IsUnaffected(old.Reference()) {
 		found.objects = []*model.Object{o}
 	}
 	return found, !isStillDamaged(mgmt, old)
@@ -93,7 +93,7 @@ func kindRepair(mgmt management.Cluster, old *model.Object) (repair, bool) {
 		return repair{}, false
 	}
 	ref := model.Reference{GroupKind: damage.Intended, Namespace: old.Namespace, Name: old.Name}
-	o := mgmt.FindInDesired(ref)
+	o := mgmt.Desired.Find(ref)
 	return repair{old: old, fault: "has a mistyped kind or apiVersion", objects: []*model.Object{o}}, o != nil && mgmt.IsNew(ref)
 }
 

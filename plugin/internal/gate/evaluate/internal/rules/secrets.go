@@ -107,7 +107,7 @@ func removedPullSecrets(mgmt management.Cluster, deleted []*model.Object) (out m
 func remainingHostedClusters(mgmt management.Cluster, namespace string) []*model.Object {
 	clusters := slices.Clone(mgmt.Desired.List(manifest.HostedCluster, namespace))
 	for _, o := range mgmt.Base.List(manifest.HostedCluster, namespace) {
-		if mgmt.FindInDesired(o.Reference()) == nil && !syncplan.MayDelete(mgmt.Scope.Outcome(o.Reference())) {
+		if mgmt.Desired.Find(o.Reference()) == nil && !syncplan.MayDelete(mgmt.Scope.Outcome(o.Reference())) {
 			clusters = append(clusters, o)
 		}
 	}

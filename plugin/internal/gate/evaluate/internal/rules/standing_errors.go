@@ -65,7 +65,7 @@ func classifyError(mgmt management.Cluster, f model.Finding, rolled func() map[m
 		includesRefusal := slices.ContainsFunc(f.Related, func(r model.Related) bool { return reportsInvalidManifest(r.Rule) })
 		runsIntoError := policy == model.WarnsUnlessRolled && rolled()[ref]
 		switch {
-		case includesRefusal, runsIntoError, mgmt.FindInBase(ref) == nil:
+		case includesRefusal, runsIntoError, mgmt.Base.Find(ref) == nil:
 		case f.NoWorseThanBase:
 			return isStanding
 		default:
@@ -131,7 +131,7 @@ func narrowedTo(in Input, findings []*model.Finding) Input {
 
 	needed := map[clusterKey]bool{}
 	for _, f := range findings {
-		cluster, found := clusterOf(in.Mgmt.FindInBase(f.Object.Reference()))
+		cluster, found := clusterOf(in.Mgmt.Base.Find(f.Object.Reference()))
 		if !found {
 			return in
 		}
@@ -164,7 +164,7 @@ func clusterOf(o *model.Object) (_ clusterKey, found bool) {
 func withoutChange(in Input) Input {
 	unchanged := model.NewBuilder()
 	for _, o := range in.Mgmt.Desired.All() {
-		if old := in.Mgmt.FindInBase(o.Reference()); old != nil {
+		if old := in.Mgmt.Base.Find(o.Reference()); old != nil {
 			reapplied := *old // The rules take an object that both sides share as absent from the input.
 			unchanged.Add(&reapplied)
 		}

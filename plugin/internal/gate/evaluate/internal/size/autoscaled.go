@@ -106,7 +106,7 @@ func (s *Reader) ResetWarnings() []model.Finding {
 			continue
 		}
 		cause := outcome.WhatResetsReplicas()
-		pool := s.mgmt.FindInDesired(outcome.Reference)
+		pool := s.mgmt.Desired.Find(outcome.Reference)
 		if cause == "" || pool == nil || !s.mgmt.Selects(pool) || !outcome.RenderedInHead[0].Unit.SelectedOnEitherSide() {
 			continue
 		}

@@ -44,7 +44,7 @@ func NewReader(mgmt management.Cluster) *Reader { return &Reader{mgmt: mgmt} }
 // IsNew reports whether the pool did not exist before the change. r is the verdict about it. A pool is
 // defined either by its own object, or by an entry in the spec.topology of a Cluster.
 func (s *Reader) IsNew(r *rollout.Rollout) bool {
-	old := s.mgmt.FindInBase(verdict.DefinitionOf(r))
+	old := s.mgmt.Base.Find(verdict.DefinitionOf(r))
 	if old == nil {
 		return true
 	}
@@ -82,7 +82,7 @@ func (s size) observed() *int {
 
 // objectBefore returns an object as it is before the change. The base omits those that the change deletes.
 func (s *Reader) objectBefore(ref model.Reference) *model.Object {
-	if o := s.mgmt.FindInBase(ref); o != nil {
+	if o := s.mgmt.Base.Find(ref); o != nil {
 		return o
 	}
 	if outcome := s.mgmt.Scope.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
@@ -93,7 +93,7 @@ func (s *Reader) objectBefore(ref model.Reference) *model.Object {
 
 // objectAfter returns an object of the input, or else its last version.
 func (s *Reader) objectAfter(ref model.Reference) *model.Object {
-	if o := s.mgmt.FindInDesired(ref); o != nil {
+	if o := s.mgmt.Desired.Find(ref); o != nil {
 		return o
 	}
 	return s.objectBefore(ref)

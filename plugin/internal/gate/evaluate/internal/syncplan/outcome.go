@@ -9,17 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // LastManifest is the object as it will be, or else as it was.
-func LastManifest(o *apply.Outcome) *model.Object { return cmp.Or(First(o.Desired), First(o.Old)) }
-
-// First returns the first definition of an object, which is the one that the rules read, or nil.
-func First(objects []*model.Object) *model.Object {
-	if len(objects) == 0 {
-		return nil
-	}
-	return objects[0]
+func LastManifest(o *apply.Outcome) *model.Object {
+	return cmp.Or(lists.First(o.Desired), lists.First(o.Old))
 }
 
 // DefinedDifferently reports whether the definitions of one object disagree.

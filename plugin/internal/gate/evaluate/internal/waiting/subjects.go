@@ -73,12 +73,7 @@ func newSubjectIndex(change *pipeline.Change, waiting []approval.Entry, isReleva
 }
 
 func (x *subjectIndex) find(side objectsByName, name model.ObjectRef, managementCluster string) (_ target.DeliveredObject, found bool) {
-	for _, o := range side[name] {
-		if x.isIn(o, managementCluster) {
-			return o, true
-		}
-	}
-	return target.DeliveredObject{}, false
+	return lists.Find(side[name], func(o target.DeliveredObject) bool { return x.isIn(o, managementCluster) })
 }
 
 // isIn reports whether an object belongs to the management cluster that an approval names.
