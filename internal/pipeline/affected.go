@@ -82,7 +82,8 @@ func (s *Scope) markUnreported() {
 		reported := isInSelectedUnit(o) || isWantedUser || isChangedDependency
 		if s.change.ChangedOnly || s.isAlternative {
 			mayReadLostData := losesSharedData[o.Namespace] && isPoolOrCluster(o)
-			reported = reported && (mayReadLostData || s.newlyForced[o.Reference] || s.isAffectedDuringOrAfterSync(o.Reference))
+			mayBeResized := len(o.HiddenReplicaFields) > 0 // New ciphertext in replicas looks unchanged, but may mean zero.
+			reported = reported && (mayReadLostData || mayBeResized || s.newlyForced[o.Reference] || s.isAffectedDuringOrAfterSync(o.Reference))
 		}
 		if !reported {
 			s.unreported[o.Reference] = true

@@ -21,7 +21,7 @@ import (
 // that cannot be read. New ciphertext, for example, may mean zero.
 func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []verdict.Pool) []verdict.Pool {
 	for _, hidden := range delivered.HiddenSizes(mgmt) {
-		// The pool looks unchanged, so with --changed-only it has no verdict yet.
+		// The pool looks unchanged, so the rules may have given it no verdict.
 		pool := unchangedPoolAt(mgmt, syncplan.LastManifest(hidden.Outcome), hidden.Field)
 		if i := slices.IndexFunc(pools, func(p verdict.Pool) bool { return isSamePool(p.Rollout, pool.Rollout) }); i >= 0 {
 			pool = pools[i]

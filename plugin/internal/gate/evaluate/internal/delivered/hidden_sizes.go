@@ -15,8 +15,7 @@ type HiddenSize struct {
 	Field   string
 }
 
-// HiddenSizes lists such fields of the selected objects. Those objects look unchanged, so isReported
-// would drop them under --changed-only.
+// HiddenSizes lists such fields of the selected objects.
 func HiddenSizes(mgmt management.Cluster) []HiddenSize {
 	var out []HiddenSize
 	for _, o := range mgmt.Scope.Outcomes() {
