@@ -192,7 +192,7 @@ generate:
 	go run ./cmd/gen rbac
 	go run ./cmd/gen preflight
 	go run ./cmd/gen alerts
-	go test ./internal/health -count 1 -run TestManualHasTheLimits -update
+	go test ./internal/health/internal/limits -count 1 -run TestManualHasTheLimits -update
 	go test ./plugin/e2e/docs -count 1 -run TestTranscripts -update
 
 # The manual as a site, in dist/site. It needs Debian's mkdocs, mkdocs-material and python3-pymdownx.

@@ -2,7 +2,6 @@ package nodepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -34,10 +33,4 @@ func (f *Fleet) Claims(o *model.Object) bool {
 		}
 	}
 	return f.workloads[o]
-}
-
-// ControlPlaneNamespace is where the operator keeps the control plane of a
-// HostedCluster. The rule is not reversible: several clusters can share one.
-func ControlPlaneNamespace(namespace, cluster string) string {
-	return hosted.ControlPlaneNamespace(namespace, cluster)
 }

@@ -23,8 +23,6 @@ const payloadKind = "IgnitionPayload"
 const (
 	annotationPrefix = "hypershift.openshift.io/"
 
-	// AnnotationNodePool links every child to its pool: "namespace/name".
-	AnnotationNodePool = annotationPrefix + "nodePool"
 	// AnnotationCompleted is the hash of the payload that every node has reached. It is on the
 	// NodePool, and on the MachineSet of an InPlace pool.
 	AnnotationCompleted = annotationPrefix + "nodePoolCurrentConfigVersion"

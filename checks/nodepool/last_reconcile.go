@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // Pass is what the input shows of the operator's last reconcile of a pool. The pool's conditions and
@@ -124,7 +125,7 @@ func findUnseenInputEdit(p *Pool) (message string, at time.Time) {
 				continue
 			}
 			createdAt := o.Get("metadata", "creationTimestamp").Time()
-			if t := slices.MaxFunc([]time.Time{conditions.FieldEditedAt(o, "data"), createdAt}, time.Time.Compare); p.operatorMayNotHaveSeen(t) {
+			if t := timestamps.Latest(conditions.FieldEditedAt(o, "data"), createdAt); p.operatorMayNotHaveSeen(t) {
 				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339)), t
 			}
 		}

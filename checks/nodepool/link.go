@@ -8,11 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // linker finds the objects that belong to a NodePool. It goes by the annotation that names the pool
-// (AnnotationNodePool), never by labels or by splitting names.
+// (wellknown.NodePoolAnnotation), never by labels or by splitting names.
 type linker struct {
 	snapshot *model.Snapshot
 	params   Parameters
@@ -49,7 +51,7 @@ func newLinker(s *model.Snapshot, params Parameters) linker {
 	indexByOwner(l.machineSetsByOwner, s.List(model.MachineSetKind, ""), "MachineDeployment")
 	indexByOwner(l.machinesByOwner, s.List(model.MachineKind, ""), "MachineSet")
 	for _, hc := range s.List(HostedClusterKind, "") {
-		ns := ControlPlaneNamespace(hc.Namespace, hc.Name)
+		ns := hosted.ControlPlaneNamespace(hc.Namespace, hc.Name)
 		l.clustersByNamespace[ns] = append(l.clustersByNamespace[ns], hc.Namespace+"/"+hc.Name)
 	}
 	return l
@@ -58,7 +60,7 @@ func newLinker(s *model.Snapshot, params Parameters) linker {
 func groupByPool(list []*model.Object) map[string][]*model.Object {
 	out := map[string][]*model.Object{}
 	for _, o := range list {
-		if id, ok := o.Annotation(AnnotationNodePool); ok {
+		if id, ok := o.Annotation(wellknown.NodePoolAnnotation); ok {
 			out[id] = append(out[id], o)
 		}
 	}
@@ -120,7 +122,7 @@ func (l *linker) isUserProvisioned(p *Pool) bool {
 // namespace lacks the pool's workload, the namespace of its annotated children is used: some clusters
 // override the name, and some dumps obfuscate it.
 func (l *linker) linkNamespace(p *Pool) {
-	p.ControlPlaneNamespace = ControlPlaneNamespace(p.Namespace, p.ClusterName)
+	p.ControlPlaneNamespace = hosted.ControlPlaneNamespace(p.Namespace, p.ClusterName)
 	inNamespace := func(kind model.GroupKind) bool {
 		o, ok := l.snapshot.Get(kind, p.ControlPlaneNamespace, p.Name)
 		return ok && mayBelongTo(o, p)
@@ -150,6 +152,6 @@ func (l *linker) childNamespaces(p *Pool) []string {
 
 // mayBelongTo reports whether the object's annotation names the pool or is missing.
 func mayBelongTo(o *model.Object, p *Pool) bool {
-	id, ok := o.Annotation(AnnotationNodePool)
+	id, ok := o.Annotation(wellknown.NodePoolAnnotation)
 	return !ok || id == p.ID()
 }

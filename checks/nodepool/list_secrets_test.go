@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestIntegrationListSecretsPrintsOnlyMetadata(t *testing.T) {
@@ -60,7 +61,7 @@ metadata: {name: "1", namespace: hosted, creationTimestamp: "2026-09-20T08:00:00
 
 		token, found := s.Get(nodepool.SecretKind, "hosted", "token-a")
 		require.True(t, found)
-		owner, _ := token.Annotation(nodepool.AnnotationNodePool)
+		owner, _ := token.Annotation(wellknown.NodePoolAnnotation)
 		assert.Equal(t, "clusters/a", owner)
 		assert.False(t, token.Find("metadata", "creationTimestamp").Time().IsZero())
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Machine is a Machine of a pool.
@@ -48,4 +49,4 @@ const Startup = 10 * time.Minute
 
 // Owner is the NodePool, as "namespace/name", that the operator made the object
 // for.
-func Owner(o *model.Object) (pool string, ok bool) { return o.Annotation(AnnotationNodePool) }
+func Owner(o *model.Object) (pool string, ok bool) { return o.Annotation(wellknown.NodePoolAnnotation) }

@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // operator imitates the passes of one operator over one pool, as far as
@@ -331,7 +332,7 @@ func (o *operator) dump(hide map[string]bool) string {
 		}
 	}
 	if o.exists && !hide["workload"] {
-		fmt.Fprintf(&b, "---\napiVersion: cluster.x-k8s.io/v1beta2\nkind: MachineDeployment\nmetadata:\n  name: workers\n  namespace: clusters-demo\n  annotations:\n    %s: clusters/workers\n", AnnotationNodePool)
+		fmt.Fprintf(&b, "---\napiVersion: cluster.x-k8s.io/v1beta2\nkind: MachineDeployment\nmetadata:\n  name: workers\n  namespace: clusters-demo\n  annotations:\n    %s: clusters/workers\n", wellknown.NodePoolAnnotation)
 		annotate(AnnotationTarget, o.wt)
 		fmt.Fprintf(&b, "spec: {replicas: 2, template: {spec: {version: '%s', bootstrap: {dataSecretName: %s}}}}\nstatus: {replicas: 2, availableReplicas: 2, upToDateReplicas: %d}\n", o.deployed, o.reference, map[bool]int{true: 2, false: 1}[o.done])
 	}
@@ -339,7 +340,7 @@ func (o *operator) dump(hide map[string]bool) string {
 		if hide["secrets"] || (hide["some secrets"] && o.r.IntN(2) == 0) {
 			continue
 		}
-		fmt.Fprintf(&b, "---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: %s\n  namespace: clusters-demo\n  creationTimestamp: '%s'\n  annotations:\n    %s: clusters/workers\n", name, s.created.Format(time.RFC3339), AnnotationNodePool)
+		fmt.Fprintf(&b, "---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: %s\n  namespace: clusters-demo\n  creationTimestamp: '%s'\n  annotations:\n    %s: clusters/workers\n", name, s.created.Format(time.RFC3339), wellknown.NodePoolAnnotation)
 		if s.marked {
 			annotate(AnnotationExpiry, "2026-12-01T00:00:00Z")
 		}

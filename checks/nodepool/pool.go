@@ -98,7 +98,7 @@ func (p *Pool) inputHasAllWorkloads() bool { return p.Has.Workload }
 
 func (p *Pool) hashesTrustBundleContents() bool { return ContentCounts(p.Object) }
 
-// ID returns "namespace/name", the value of AnnotationNodePool on the pool's objects.
+// ID returns "namespace/name", the value of wellknown.NodePoolAnnotation on the pool's objects.
 func (p *Pool) ID() string { return p.Namespace + "/" + p.Name }
 
 // Now returns the evaluation time. Rules should prefer Timer, because a watch must repeat a rule that

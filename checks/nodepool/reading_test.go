@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 func TestReferenceHash(t *testing.T) {
@@ -95,8 +97,8 @@ status: {version: {history: [{state: Completed, version: `+version+`}]}}
 }
 
 func TestControlPlaneNamespace(t *testing.T) {
-	assert.Equal(t, "clusters-demo", ControlPlaneNamespace("clusters", "demo"))
-	assert.Equal(t, "clusters-a-b", ControlPlaneNamespace("clusters", "a.b"))
+	assert.Equal(t, "clusters-demo", hosted.ControlPlaneNamespace("clusters", "demo"))
+	assert.Equal(t, "clusters-a-b", hosted.ControlPlaneNamespace("clusters", "a.b"))
 }
 
 // TestCompletion covers both API shapes of the completion formula.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -38,7 +39,7 @@ func poolStringFields(o *model.Object) []model.Value {
 }
 
 func workloadStringFields(o *model.Object) []model.Value {
-	out := annotationValues(o, AnnotationNodePool, hosted.RolloutKeysOf(o).Target, AnnotationInPlaceTarget, AnnotationCompleted)
+	out := annotationValues(o, wellknown.NodePoolAnnotation, hosted.RolloutKeysOf(o).Target, AnnotationInPlaceTarget, AnnotationCompleted)
 	spec := o.Get("spec", "template", "spec")
 	return append(out, spec.Get("bootstrap", "dataSecretName"), spec.Get("version"))
 }

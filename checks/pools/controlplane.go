@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -77,7 +78,7 @@ func (p *Pool) recordControlPlaneMachines(compared []comparedMachine) {
 		case nodepool.Yes:
 			p.markUpToDate(m.object)
 		case nodepool.No:
-			p.comparison.rolloutStarted = p.comparison.rolloutStarted || isDeleting(m.object) || isUpdatingInPlace(m.object)
+			p.comparison.rolloutStarted = p.comparison.rolloutStarted || conditions.IsDeleting(m.object) || isUpdatingInPlace(m.object)
 		}
 	}
 	sortHistory(p.History)

@@ -110,7 +110,7 @@ func (m *comparedMachine) decideByStatus(upToDate nodepool.Answer) {
 func markOldestAsOutdated(compared []comparedMachine, upToDate int) {
 	for _, m := range compared {
 		supportsCondition := m.reportedUpToDate != nodepool.Unknown || m.object.Version() == "v1beta2"
-		if supportsCondition || isDeleting(m.object) {
+		if supportsCondition || conditions.IsDeleting(m.object) {
 			return
 		}
 	}

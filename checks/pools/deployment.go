@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
@@ -183,6 +184,6 @@ func sortHistory(list []Revision) {
 // in place.
 func (p *Pool) recordMachineStates(total int) {
 	p.comparison.sawAllMachineObjects = p.inputHasAll(model.MachineKind) || len(p.machines) >= total
-	p.comparison.deletingMachines = countWhere(p.machines, isDeleting)
+	p.comparison.deletingMachines = countWhere(p.machines, conditions.IsDeleting)
 	p.comparison.updatingInPlace = countWhere(p.machines, isUpdatingInPlace)
 }

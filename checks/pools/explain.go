@@ -144,10 +144,10 @@ func (p *Pool) rolloutStrategy() string {
 }
 
 func (p *Pool) isPoolOrClusterDeleting() bool {
-	if isDeleting(p.Object) {
+	if conditions.IsDeleting(p.Object) {
 		return true
 	}
-	return p.cluster != nil && isDeleting(p.cluster)
+	return p.cluster != nil && conditions.IsDeleting(p.cluster)
 }
 
 // findPause returns the field that pauses the pool.

@@ -22,12 +22,10 @@ func isStatusCurrent(o *model.Object) bool {
 	return ok && seen >= generation
 }
 
-func isDeleting(o *model.Object) bool { return conditions.IsDeleting(o) }
-
 func isUpdatingInPlace(m *model.Object) bool {
 	c := Current(m)
 	inPlace := c.False() && c.Reason == "Updating"
-	return inPlace && !isDeleting(m)
+	return inPlace && !conditions.IsDeleting(m)
 }
 
 func hasNode(m *model.Object) bool { return m.Get("status", "nodeRef", "name").Exists() }

@@ -1,9 +1,6 @@
 package health_test
 
 import (
-	"flag"
-	"os"
-	"strings"
 	"testing"
 	"time"
 
@@ -13,8 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 )
-
-var update = flag.Bool("update", false, "rewrite the table of limits in the manual")
 
 // otherLimitCases do not fit TestEachStepAndItsLimit: they end in Unknown, or compare two times of the input.
 func otherLimitCases() map[string]limitCase {
@@ -68,23 +63,4 @@ func TestEveryLimitHasACase(t *testing.T) {
 			assert.Equal(t, row.Duration(), shortest[row], "%s", row)
 		}
 	}
-}
-
-func TestManualHasTheLimits(t *testing.T) {
-	const page = "../../docs/time-limits.md"
-	text, err := os.ReadFile(page)
-	require.NoError(t, err)
-
-	table := limits.Markdown()
-	header, _, _ := strings.Cut(table, "\n")
-	before, rest, found := strings.Cut(string(text), header)
-	require.True(t, found, "%s has no table with the header %q", page, header)
-	_, after, _ := strings.Cut(rest, "\n\n")
-
-	want := before + table + "\n" + after
-	if *update {
-		require.NoError(t, os.WriteFile(page, []byte(want), 0o644))
-		return
-	}
-	assert.Equal(t, want, string(text), "run make generate")
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -32,7 +31,7 @@ func (s *Scope) reachedFrom(start []model.Reference, objects []*model.Object) ma
 			reached[o.Reference()] = true
 		}
 	}
-	clusters := s.refsWhere(func(o *apply.Outcome) bool { return reached[o.Reference] && o.GroupKind == manifest.Cluster })
+	clusters := s.refsWhere(func(o *apply.Outcome) bool { return reached[o.Reference] && o.GroupKind == model.ClusterKind })
 	for ref := range s.deps.Used(clusters...) {
 		if kinds.OwnsMachines(ref.GroupKind) {
 			reached[ref] = true
@@ -52,7 +51,7 @@ func (s *Scope) objectsWithReferences() []*model.Object {
 	})
 	if stored := s.change.storedObjects(); stored != nil {
 		objects = append(objects, lists.Filter(stored.All(), func(o *model.Object) bool {
-			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass
+			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == model.ClusterClassKind
 		})...)
 	}
 	return objects
@@ -120,5 +119,5 @@ func (s *Scope) refsWhere(keep func(*apply.Outcome) bool) []model.Reference {
 }
 
 func clusterOf(o *model.Object) model.Reference {
-	return model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
 }

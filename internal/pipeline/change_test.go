@@ -61,7 +61,7 @@ func TestWhenPlainManifestsGoStraightToTheRules(t *testing.T) {
 		"not with --prune":            {head: workers, base: dump(t, workers), mode: pipeline.Mode{Prune: true}},
 		"not with --changed-only":     {head: workers, base: dump(t, workers), mode: pipeline.Mode{ChangedOnly: true}},
 		"not with an encrypted file":  {head: workers + "sops: {version: 3.9.0}\n"},
-		"not with a malformed object": {head: workers + pipelinetest.Object(manifest.Cluster, "name: prod", "topology: []")},
+		"not with a malformed object": {head: workers + pipelinetest.Object(model.ClusterKind, "name: prod", "topology: []")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			head := dump(t, tc.head)
@@ -89,8 +89,8 @@ func TestWhichObjectsOfADumpArePruned(t *testing.T) {
 		"not another stored object":         {object: stored(manifest.ConfigMap, "uid: a")},
 		"not a pool of a topology":          {object: stored(pipelinetest.Pool, "labels: {topology.cluster.x-k8s.io/owned: ''}")},
 		"not the pool behind a NodePool":    {object: stored(pipelinetest.Pool, "annotations: {hypershift.openshift.io/nodePool: a}")},
-		"not the Cluster of a hosted one":   {object: stored(manifest.Cluster, "annotations: {hypershift.openshift.io/cluster: a}")},
-		"not a malformed Cluster":           {object: pipelinetest.Object(manifest.Cluster, "name: extra", "topology: []")},
+		"not the Cluster of a hosted one":   {object: stored(model.ClusterKind, "annotations: {hypershift.openshift.io/cluster: a}")},
+		"not a malformed Cluster":           {object: pipelinetest.Object(model.ClusterKind, "name: extra", "topology: []")},
 		"not a live pool without any units": {object: stored(pipelinetest.Pool, ""), live: true},
 	} {
 		t.Run(name, func(t *testing.T) {

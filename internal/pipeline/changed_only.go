@@ -38,7 +38,7 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	}
 
 	if updatesOnlyClustersAndValues(farReaching, readByUnits) && !c.needsOtherClusters(units) {
-		edited := lists.FilterMap(farReaching, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.GroupKind == manifest.Cluster })
+		edited := lists.FilterMap(farReaching, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.GroupKind == model.ClusterKind })
 		// An unchanged unit may define an edited Cluster a second time. Its two revisions have the same text.
 		mayRedefine := map[*target.Unit]bool{}
 		for _, u := range c.Units.Head {
@@ -112,7 +112,7 @@ func mayAffectUnchangedUnits(o *apply.Outcome, readByUnits map[model.Reference]b
 		return false // an edited HelmRelease, for example, is a changed unit itself
 	case gk.Group == wellknown.FluxSourceGroup:
 		return !readByUnits[o.Reference] // If its users are known, they are changed units already.
-	case manifest.ContentOf(gk).Has(relevantContent), manifest.IsNamespace(gk), gk == manifest.CRD:
+	case manifest.ContentOf(gk).Has(relevantContent), manifest.IsNamespace(gk), gk == model.CRDKind:
 		return true // Any unit may use a template, a ConfigMap, a Namespace or a CRD.
 	case !render.BuiltInGroup(o.Group):
 		return true // Nothing shows who uses a custom resource.
@@ -123,7 +123,7 @@ func mayAffectUnchangedUnits(o *apply.Outcome, readByUnits map[model.Reference]b
 
 func updatesOnlyClustersAndValues(changes []*apply.Outcome, readByUnits map[model.Reference]bool) bool {
 	for _, o := range changes {
-		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
+		updatesCluster := o.GroupKind == model.ClusterKind && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.ConfigMapsAndSecrets && readByUnits[o.Reference]
 		isClusterOrValues := updatesCluster || isValues
 		if !isClusterOrValues || embedsManifests(o) {

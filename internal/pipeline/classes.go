@@ -25,7 +25,7 @@ type ClassEdit struct {
 func (c *Change) ClassEdits() []ClassEdit {
 	classesAndTemplates := map[model.Reference]bool{}
 	for _, o := range c.outcomes {
-		if o.GroupKind == manifest.ClusterClass {
+		if o.GroupKind == model.ClusterClassKind {
 			for _, ref := range append(lists.FlatMap(o.Desired, manifest.References), o.Reference) {
 				classesAndTemplates[ref] = true
 			}

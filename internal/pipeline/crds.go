@@ -23,7 +23,7 @@ func (c *Change) EditedDefinition(o *apply.Outcome) (before, after *model.Object
 	switch o.GroupKind {
 	case manifest.XRD:
 		return o.Old[0], o.Desired[0], o.Action == apply.Update
-	case manifest.CRD:
+	case model.CRDKind:
 		before = c.crdWithSpec(o.RenderedInBase[0], textInBase)
 		after = c.crdWithSpec(o.RenderedInHead[0], textInHead)
 		return before, after, before != nil && after != nil

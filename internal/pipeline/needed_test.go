@@ -30,10 +30,10 @@ const (
 
 var (
 	template     = pipelinetest.Object(model.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "name: small", "image: one")
-	cluster      = pipelinetest.Object(manifest.Cluster, "name: prod", "")
+	cluster      = pipelinetest.Object(model.ClusterKind, "name: prod", "")
 	workers      = pool("workers", "clusterName: prod, replicas: 1, infrastructureRef: "+toTemplate)
-	class        = pipelinetest.Object(manifest.ClusterClass, "name: general", "workers: {templateRef: "+toTemplate+"}")
-	classCluster = pipelinetest.Object(manifest.Cluster, "name: prod", "topology: {classRef: {name: general}, version: v1.33.0, workers: {machineDeployments: [{replicas: 1}]}}")
+	class        = pipelinetest.Object(model.ClusterClassKind, "name: general", "workers: {templateRef: "+toTemplate+"}")
+	classCluster = pipelinetest.Object(model.ClusterKind, "name: prod", "topology: {classRef: {name: general}, version: v1.33.0, workers: {machineDeployments: [{replicas: 1}]}}")
 
 	addReplica = [2]string{"replicas: 1", "replicas: 2"}
 	editBanner = [2]string{"text: hello", "text: welcome"}
@@ -83,7 +83,7 @@ func edited(t *testing.T, files string, edit [2]string) (base, head *revision.Tr
 
 func TestWhenAnUnchangedChartIsNeeded(t *testing.T) {
 	pools, addOn := fleet(workers+template+cluster), configMap("settings")
-	nodePool := pipelinetest.Object(manifest.NodePool, "name: workers", "clusterName: prod, replicas: 1, config: [{name: chrony}]")
+	nodePool := pipelinetest.Object(model.NodePoolKind, "name: workers", "clusterName: prod, replicas: 1, config: [{name: chrony}]")
 	ownRelease := func(spec string) string {
 		return fleet(template + cluster + release("own", "pool", "values: {replicas: 1}, "+spec))
 	}
@@ -110,7 +110,7 @@ func TestWhenAnUnchangedChartIsNeeded(t *testing.T) {
 
 		"it holds a pool":                  {pools, workers, addReplica, true},
 		"it holds a controller":            {pools, controller, addReplica, true},
-		"it holds a CRD of Cluster API":    {pools, pipelinetest.Object(manifest.CRD, "name: machinedeployments.cluster.x-k8s.io", ""), addReplica, true},
+		"it holds a CRD of Cluster API":    {pools, pipelinetest.Object(model.CRDKind, "name: machinedeployments.cluster.x-k8s.io", ""), addReplica, true},
 		"it holds a unit":                  {pools, release("child", "pool", ""), addReplica, true},
 		"its values hold a pool":           {otherWith("values: {extra: {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachinePool}}"), addOn, addReplica, true},
 		"so do those of an Application":    {byArgoCD("valuesObject: {group: cluster.x-k8s.io, kind: MachinePool}"), addOn, addReplica, true},
@@ -165,14 +165,14 @@ func TestWhatAWarmCacheLeavesOut(t *testing.T) {
 	}{
 		"another ConfigMap":        {holds: configMap("settings")},
 		"a Deployment":             {holds: pipelinetest.Object(model.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "")},
-		"a CRD of its own":         {holds: pipelinetest.Object(manifest.CRD, "name: widgets.example.com", "")},
+		"a CRD of its own":         {holds: pipelinetest.Object(model.CRDKind, "name: widgets.example.com", "")},
 		"a lookup for a ConfigMap": {holds: lookup + "{{ if $found }}\n" + configMap("settings") + "{{ end }}"},
 
 		"a pool":                      {holds: workers, needed: true},
 		"a unit":                      {holds: release("child", "pool", ""), needed: true},
 		"a pool behind a lookup":      {holds: lookup + "{{ if $found }}\n" + workers + "{{ end }}", needed: true},
 		"a pool inside a ConfigMap":   {holds: fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {pool: %q}}", workers), needed: true},
-		"a CRD of Cluster API":        {holds: pipelinetest.Object(manifest.CRD, "name: dockerclusters."+infrastructure, ""), needed: true},
+		"a CRD of Cluster API":        {holds: pipelinetest.Object(model.CRDKind, "name: dockerclusters."+infrastructure, ""), needed: true},
 		"a kind of machineKinds":      {holds: pipelinetest.Object(model.GroupKind{Group: "example.com", Kind: "Widget"}, "name: a", ""), needed: true},
 		"an approval":                 {holds: labeled("ConfigMap", manifest.ApprovalLabel+": a"), needed: true},
 		"a cluster Secret of Argo CD": {holds: labeled("Secret", "argocd.argoproj.io/secret-type: cluster"), needed: true},
@@ -183,7 +183,7 @@ func TestWhatAWarmCacheLeavesOut(t *testing.T) {
 			holds: configMap("settings"), objects: release("own", "pool", "valuesFrom: [{kind: ConfigMap, name: settings}]"), needed: true,
 		},
 		"the configuration of a NodePool": {
-			holds: configMap("chrony"), objects: pipelinetest.Object(manifest.NodePool, "name: a", "config: [{name: chrony}]"), needed: true,
+			holds: configMap("chrony"), objects: pipelinetest.Object(model.NodePoolKind, "name: a", "config: [{name: chrony}]"), needed: true,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -268,7 +268,7 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 	delivered := func(name, objects string) string {
 		return file(name+".yaml", fluxKustomization(name, "path: ./"+name)) + file(name+"/objects.yaml", objects)
 	}
-	unchanged := delivered("template", strings.Replace(template, "small", "large", 1)) + delivered("cluster", pipelinetest.Object(manifest.Cluster, "name: test", "")) +
+	unchanged := delivered("template", strings.Replace(template, "small", "large", 1)) + delivered("cluster", pipelinetest.Object(model.ClusterKind, "name: test", "")) +
 		delivered("values", configMap("settings")) + delivered("workload", strings.Replace(web, "web", "api", 1))
 	of := func(group, kind string) string {
 		return pipelinetest.Object(model.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
@@ -291,10 +291,10 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 		"a ConfigMap takes the full run":             {configMap("banner"), editBanner, all},
 		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, all},
 		"so does a Cluster beside a NodePool":        {classCluster + of(wellknown.HyperShiftGroup, "NodePool"), addReplica, all},
-		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(manifest.Cluster, "name: staging", "")), addReplica, all + " staging"},
+		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(model.ClusterKind, "name: staging", "")), addReplica, all + " staging"},
 		"so does a pool":                             {workers, addReplica, all},
 		"so does a Namespace":                        {of("", "Namespace"), addReplica, all},
-		"so does a CRD":                              {of(manifest.CRD.Group, manifest.CRD.Kind), [2]string{"name: a}", "name: b}"}, all},
+		"so does a CRD":                              {of(model.CRDKind.Group, model.CRDKind.Kind), [2]string{"name: a}", "name: b}"}, all},
 		"so does a host":                             {of("metal3.io", "BareMetalHost"), addReplica, all},
 		"so does a kind in the group of a product":   {of("k0rdent.mirantis.com", "Credential"), addReplica, all},
 		"so does a ConfigMap that embeds a pool":     {strings.Replace(configMap("a"), "{text: hello}", embedded, 1), addReplica, all},

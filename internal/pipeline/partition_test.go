@@ -32,7 +32,7 @@ func TestWhichTargetsGetAScope(t *testing.T) {
 	destinations := func(east, west string) string {
 		return file("apps.yaml", application("a", "east"), application("b", "west")) + file("a/a.yaml", east) + file("b/a.yaml", west)
 	}
-	nodePool := pipelinetest.Object(manifest.NodePool, "name: nodes", "config: [{name: chrony}]")
+	nodePool := pipelinetest.Object(model.NodePoolKind, "name: nodes", "config: [{name: chrony}]")
 	for name, tc := range map[string]struct {
 		files string
 		// want has the answers of each scope, except those about Applications.
@@ -88,7 +88,7 @@ func TestWhatElseAnEnvironmentSees(t *testing.T) {
 		want  []string
 	}{
 		"the Cluster of its pool":               {file("a.yaml", cluster), []string{"prod"}},
-		"a CRD outside of all environments":     {file("a.yaml", pipelinetest.Object(manifest.CRD, "name: widgets", "")), []string{"widgets"}},
+		"a CRD outside of all environments":     {file("a.yaml", pipelinetest.Object(model.CRDKind, "name: widgets", "")), []string{"widgets"}},
 		"a ConfigMap outside of all":            {file("a.yaml", configMap("approval")), []string{"approval"}},
 		"the users of a template only it has":   {file("prod/b.yaml", template) + file("a.yaml", class), []string{"small", "general"}},
 		"not those of a template that all have": {file("prod/b.yaml", template) + file("test/b.yaml", template) + file("a.yaml", class), []string{"small"}},
@@ -114,7 +114,7 @@ func TestOutsideOfAllEnvironmentsAnyCopyMayBeMeant(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scopeOf(t, compared(t, before, replaced(t, before, tc.edit), pipeline.Mode{}), "")
-			assert.Equal(t, tc.reached, s.IsAffected(ref(manifest.ClusterClass, "general")))
+			assert.Equal(t, tc.reached, s.IsAffected(ref(model.ClusterClassKind, "general")))
 			assert.Len(t, s.Outcome(small).Desired, 2)
 			assert.Equal(t, []string{"general"}, answered(s))
 			assert.Nil(t, s.Outcome(ref(pipelinetest.Pool, "workers")), "a pool belongs to its environment")
@@ -130,7 +130,7 @@ func TestWhenANameNeedsItsFolder(t *testing.T) {
 		want     bool
 	}{
 		"two selected environments have it": {".", ref(pipelinetest.Pool, "workers"), true},
-		"not if one has it":                 {".", ref(manifest.Cluster, "prod"), false},
+		"not if one has it":                 {".", ref(model.ClusterKind, "prod"), false},
 		"not if only one is selected":       {"prod", ref(pipelinetest.Pool, "workers"), false},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -143,9 +143,9 @@ func (s *prerequisiteSearch) addKinds(names []string) {
 // a Cluster, may add a reference to one. Its name is unknown, so every object of the kind counts.
 func kindsOfPatchedReferences(o *model.Object) []string {
 	switch o.GroupKind() {
-	case manifest.ClusterClass:
+	case model.ClusterClassKind:
 		return provider.ContentKindsIn(manifest.Canonical(o.Find("spec")))
-	case manifest.Cluster:
+	case model.ClusterKind:
 		return provider.ContentKindsIn(manifest.Canonical(o.Find("spec", "topology")))
 	}
 	return nil

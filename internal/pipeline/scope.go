@@ -139,7 +139,7 @@ func (s *Scope) NodeContent() map[model.Reference]bool {
 		if side == nil {
 			continue
 		}
-		for _, o := range slices.Concat(side.List(manifest.NodePool, ""), side.List(manifest.HostedCluster, "")) {
+		for _, o := range slices.Concat(side.List(model.NodePoolKind, ""), side.List(manifest.HostedCluster, "")) {
 			for _, ref := range kinds.NodeContent(o) {
 				out[ref] = true
 			}

@@ -28,7 +28,7 @@ func reported(t *testing.T, files string, edit [2]string, mode pipeline.Mode) []
 	var names []string
 	for _, s := range change.Scopes {
 		for _, o := range s.Desired.All() {
-			if s.Reports(o) && (o.GroupKind() == pipelinetest.Pool || o.GroupKind() == manifest.Cluster) {
+			if s.Reports(o) && (o.GroupKind() == pipelinetest.Pool || o.GroupKind() == model.ClusterKind) {
 				names = append(names, path.Join(s.Folder, o.Name))
 			}
 		}
@@ -94,7 +94,7 @@ func TestWhatAChangeReaches(t *testing.T) {
 	const controlPlanes = "controlplane.cluster.x-k8s.io"
 	controlPlane, network := model.GroupKind{Group: controlPlanes, Kind: "KubeadmControlPlane"}, model.GroupKind{Group: infrastructure, Kind: "DockerCluster"}
 	before := file("a.yaml", workers, template, pipelinetest.Object(controlPlane, "name: plane", "version: v1.33.0"), pipelinetest.Object(network, "name: network", ""),
-		pipelinetest.Object(manifest.Cluster, "name: prod", "paused: false, controlPlaneRef: {apiGroup: "+controlPlanes+", kind: KubeadmControlPlane, name: plane}, "+
+		pipelinetest.Object(model.ClusterKind, "name: prod", "paused: false, controlPlaneRef: {apiGroup: "+controlPlanes+", kind: KubeadmControlPlane, name: plane}, "+
 			"infrastructureRef: {apiGroup: "+infrastructure+", kind: DockerCluster, name: network}"))
 	for name, tc := range map[string]struct {
 		edit [2]string
@@ -115,7 +115,7 @@ func TestWhatAChangeReaches(t *testing.T) {
 	t.Run("a template reaches the Clusters that only the cluster has", func(t *testing.T) {
 		head := side(t, file("a.yaml", replaced(t, template, editImage)))
 		s := comparedSides(t, head, dump(t, template+class+classCluster), pipeline.Mode{Live: true}).Scopes[0]
-		assert.True(t, s.IsAffected(ref(manifest.Cluster, "prod")))
+		assert.True(t, s.IsAffected(ref(model.ClusterKind, "prod")))
 	})
 }
 
@@ -145,7 +145,7 @@ func TestHowTheRulesSeeAnObjectThatLeaves(t *testing.T) {
 	}{
 		"a pool is removed from the base":   {workers, facts{removed: true}},
 		"so is a Cluster":                   {cluster, facts{removed: true}},
-		"a NodePool is only left out":       {pipelinetest.Object(manifest.NodePool, "name: a", ""), facts{}},
+		"a NodePool is only left out":       {pipelinetest.Object(model.NodePoolKind, "name: a", ""), facts{}},
 		"a HostedCluster stays in the base": {pipelinetest.Object(manifest.HostedCluster, "name: a", ""), facts{inBase: true}},
 		"a class is gone, but in the base":  {class, facts{gone: true, inBase: true}},
 		"so is a template":                  {template, facts{gone: true, inBase: true}},
@@ -212,7 +212,7 @@ func TestWhichClustersWithoutAnAnswerTheRulesSee(t *testing.T) {
 			before := file("team/a.yaml", tc.selected) + file("outside.yaml", tc.outside)
 			s := comparedBelow(t, "team", before, replaced(t, before, tc.edit), pipeline.Mode{OnlySelected: true}).Scopes[0]
 			require.NotContains(t, answered(s), "prod")
-			assert.Equal(t, tc.seen, len(s.Desired.Every(manifest.Cluster)) > 0)
+			assert.Equal(t, tc.seen, len(s.Desired.Every(model.ClusterKind)) > 0)
 		})
 	}
 }

@@ -82,7 +82,7 @@ func (s *Scope) recordRemoval(o *apply.Outcome) {
 		}
 		return
 	}
-	if o.GroupKind == manifest.ClusterClass || kinds.IsTemplate(o.GroupKind) || s.isUsedAsTemplate(o) {
+	if o.GroupKind == model.ClusterClassKind || kinds.IsTemplate(o.GroupKind) || s.isUsedAsTemplate(o) {
 		s.RemovedTemplates = append(s.RemovedTemplates, o.Old[0])
 	}
 }

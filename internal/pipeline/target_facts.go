@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // targetFacts is what the manifests for one folder or Argo CD destination show about their management
@@ -118,7 +117,7 @@ func installedController(o *apply.Outcome) string {
 		if in := install.Of(object); in != nil {
 			return in.SingletonName()
 		}
-		if o.GroupKind == manifest.CRD && !install.CoreRelease(object).Version.IsZero() {
+		if o.GroupKind == model.CRDKind && !install.CoreRelease(object).Version.IsZero() {
 			return o.Name
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -63,7 +62,7 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 		switch {
 		case o.Action != apply.Create && o.Action != apply.Update:
 			return false
-		case !kinds.IsMachineAPIGroup(o.Group), o.GroupKind == manifest.ClusterClass, embedsManifests(o):
+		case !kinds.IsMachineAPIGroup(o.Group), o.GroupKind == model.ClusterClassKind, embedsManifests(o):
 			return false
 		}
 	}

@@ -104,7 +104,7 @@ func mayHaveIntermediateStates(head *target.Unit) bool {
 func mayDeliverMachines(u *target.Unit) bool {
 	mayBeNeeded := func(o *model.Object) bool {
 		gk := o.GroupKind()
-		return manifest.IsNamespace(gk) || gk == manifest.CRD || manifest.ContentOf(gk).Has(manifest.ConfigMapsAndSecrets)
+		return manifest.IsNamespace(gk) || gk == model.CRDKind || manifest.ContentOf(gk).Has(manifest.ConfigMapsAndSecrets)
 	}
 	return u.LeadsToPools() || target.HoldsPools(u.Unit, kinds.IsNodeConfig) || u.IsReleaseOfGitChart() && target.HoldsPools(u.Unit, mayBeNeeded)
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -28,7 +27,7 @@ func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.O
 		}
 	}
 	return lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
-		if o.GroupKind != manifest.Cluster || needsReaders && s.hasOwnClassOf(o) {
+		if o.GroupKind != model.ClusterKind || needsReaders && s.hasOwnClassOf(o) {
 			return true
 		}
 		return s.isInReport(o) || hasReportedPool[o.Reference] || s.mayNeedCluster(o, hasSeveralEnvironments)
@@ -66,7 +65,7 @@ func (s *Scope) editsDataOfClass() bool {
 	if len(edited) == 0 {
 		return false
 	}
-	classes := s.refsWhere(func(o *apply.Outcome) bool { return o.GroupKind == manifest.ClusterClass })
+	classes := s.refsWhere(func(o *apply.Outcome) bool { return o.GroupKind == model.ClusterClassKind })
 	for ref := range s.deps.Used(classes...) {
 		part := s.outcomes[ref]
 		if part == nil || len(part.Desired) == 0 {

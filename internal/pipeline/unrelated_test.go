@@ -112,7 +112,7 @@ func TestWhichChartsAnEditOfClusterAPILeavesOut(t *testing.T) {
 		"remote values":                {chart: chart(passing), source: "helm: {valueFiles: ['https://example.com/values.yaml']}"},
 		"a missing dependency":         {chart: depends("https://charts.example.com") + file("other/charts/README.md", "none")},
 		"a further source":             {chart: addOn + file("more/a.yaml", web), source: "}, {" + ownURL + ", path: more"},
-		"a CRD of Cluster API":         {chart: chart(pipelinetest.Object(manifest.CRD, "name: dockerclusters."+infrastructure, ""))},
+		"a CRD of Cluster API":         {chart: chart(pipelinetest.Object(model.CRDKind, "name: dockerclusters."+infrastructure, ""))},
 		"a controller":                 {chart: chart(strings.Replace(web, "name: web", "name: capi-controller-manager", 1))},
 		"an operator's subscription":   {chart: chart(pipelinetest.Object(model.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}, "name: a", ""))},
 		"an approval":                  {chart: chart("{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {" + manifest.ApprovalLabel + ": a}}}")},
@@ -124,7 +124,7 @@ func TestWhichChartsAnEditOfClusterAPILeavesOut(t *testing.T) {
 }
 
 func TestWhichChangesLeaveAnUnrelatedChartOut(t *testing.T) {
-	nodePool := pipelinetest.Object(manifest.NodePool, "name: a", "")
+	nodePool := pipelinetest.Object(model.NodePoolKind, "name: a", "")
 	for name, tc := range map[string]struct {
 		objects string
 		edit    [2]string

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -89,7 +90,7 @@ func (u *Unit) LostGitOpsGroups(gap Gap, head *Unit) []string {
 }
 
 func (u *Unit) installsGroup(group string, installer *regexp.Regexp) bool {
-	isCRD := func(o *Object) bool { return o.GroupKind() == manifest.CRD && strings.HasSuffix(o.Name, "."+group) }
+	isCRD := func(o *Object) bool { return o.GroupKind() == model.CRDKind && strings.HasSuffix(o.Name, "."+group) }
 	names := append(lists.FlatMap(u.Gaps, u.namesOf), u.Chart)
 	return slices.ContainsFunc(u.Objects, isCRD) || slices.ContainsFunc(names, installer.MatchString)
 }

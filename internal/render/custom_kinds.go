@@ -20,7 +20,7 @@ func IsUnknownCustomKind(gk model.GroupKind) bool {
 	switch {
 	case kinds.RoleOf(gk) != kinds.Unrelated, manifest.ContentOf(gk) != 0:
 		return false
-	case gk == manifest.CRD, BuiltInGroup(gk.Group), BuiltInKind(gk.Kind):
+	case gk == model.CRDKind, BuiltInGroup(gk.Group), BuiltInKind(gk.Kind):
 		return false
 	}
 	return true

@@ -119,7 +119,7 @@ func Malformed(o *model.Object) (Gap, bool) {
 		gap.Position = o.At(o.Value)
 		gap.Cause = NamelessObject
 		return gap, true
-	case o.GroupKind() == manifest.Cluster:
+	case o.GroupKind() == model.ClusterKind:
 		return malformedTopology(o)
 	}
 	return Gap{}, false

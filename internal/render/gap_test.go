@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestWhichCausesAreFailures(t *testing.T) {
@@ -64,10 +63,10 @@ func TestWhichObjectsAreMalformed(t *testing.T) {
 	}{
 		"one with a template as its namespace": {pipelinetest.Pool, "name: a, namespace: '{{ team }}'", "", true},
 		"not one with a generated name":        {pipelinetest.Pool, "generateName: a-", "", false},
-		"a Cluster with a list as topology":    {manifest.Cluster, "name: a", "topology: [a]", true},
+		"a Cluster with a list as topology":    {model.ClusterKind, "name: a", "topology: [a]", true},
 		"not another kind with such a field":   {pipelinetest.Pool, "name: a", "topology: [a]", false},
-		"not a Cluster without a topology":     {manifest.Cluster, "name: a", "", false},
-		"not a Cluster with a list of pools":   {manifest.Cluster, "name: a", "topology: {workers: {machineDeployments: [{name: a}]}}", false},
+		"not a Cluster without a topology":     {model.ClusterKind, "name: a", "", false},
+		"not a Cluster with a list of pools":   {model.ClusterKind, "name: a", "topology: {workers: {machineDeployments: [{name: a}]}}", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, bad := render.Malformed(parse(t, pipelinetest.Object(tc.kind, tc.metadata, tc.spec))[0])

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -73,9 +74,9 @@ func TestObjectsThatNoRuleCanRead(t *testing.T) {
 	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
 		"no name":         {Files: file + pipelinetest.Object(pipelinetest.Pool, "", ""), Want: []string{"nameless, any objects: a MachineDeployment without metadata.name..."}},
 		"a template name": {Files: file + pipelinetest.Object(pipelinetest.Pool, "name: '{{ name }}'", ""), Want: []string{"unavailable, any objects: the file is a template that is not rendered"}},
-		"workers as text": {Files: file + pipelinetest.Object(manifest.Cluster, "name: a", "topology: {workers: none}"), Want: []string{"broken, any objects: spec.topology.workers must be a map"}},
+		"workers as text": {Files: file + pipelinetest.Object(model.ClusterKind, "name: a", "topology: {workers: none}"), Want: []string{"broken, any objects: spec.topology.workers must be a map"}},
 		"pools as a map": {
-			Files: file + pipelinetest.Object(manifest.Cluster, "name: a", "topology: {workers: {machinePools: {a: b}}}"),
+			Files: file + pipelinetest.Object(model.ClusterKind, "name: a", "topology: {workers: {machinePools: {a: b}}}"),
 			Want:  []string{"broken, any objects: spec.topology.workers.machinePools must be a list"},
 		},
 	})

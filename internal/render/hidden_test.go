@@ -72,7 +72,7 @@ func TestWhichKindsMayBeInHouse(t *testing.T) {
 		"that of an unknown operator":          {widget, true},
 		"not a pool":                           {pipelinetest.Pool, false},
 		"not a unit":                           {manifest.HelmRelease, false},
-		"not a CRD":                            {manifest.CRD, false},
+		"not a CRD":                            {model.CRDKind, false},
 		"not a new kind of a built-in group":   {model.GroupKind{Group: "apps", Kind: "Widget"}, false},
 		"not a built-in kind in another group": {model.GroupKind{Group: "example.com", Kind: "Ingress"}, false},
 	} {

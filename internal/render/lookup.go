@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -72,7 +73,7 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	for _, o := range found.Delivered {
 		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
-	suspended := lists.Filter(found.Delivered, func(o *Object) bool { return manifest.IsTrue(o.Find("spec", "suspend")) })
+	suspended := lists.Filter(found.Delivered, func(o *Object) bool { return poolspec.IsTrue(o.Find("spec", "suspend")) })
 	r.sourceMayRun = r.sourceMayRun || len(suspended) > 0 && len(suspended) < len(found.Delivered)
 	// A recorded input makes the unit count as changed when it changes. Of a Flux source, the caller
 	// records only what it uses, such as the URL. It cannot do that if the name is ambiguous.
@@ -125,7 +126,7 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 
 // NoteSuspension records whether the spec of one of the unit's Flux sources suspends that source.
 func NoteSuspension(r *Recipe, sourceSpec model.Value) {
-	r.sourceSuspended = r.sourceSuspended || manifest.IsTrue(sourceSpec.Find("suspend"))
+	r.sourceSuspended = r.sourceSuspended || poolspec.IsTrue(sourceSpec.Find("suspend"))
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.

@@ -71,7 +71,7 @@ func targetsOf(edit kustomize.Edit) []kinds.Link {
 func targetKinds(edit kustomize.Edit) []string {
 	target := edit.Target
 	_, groupOfCRD, _ := strings.Cut(target.Name, ".") // a CRD is named PLURAL.GROUP
-	selectsAddOnCRD := target.Kind == manifest.CRD.Kind && !kinds.IsMachineAPIGroup(groupOfCRD)
+	selectsAddOnCRD := target.Kind == model.CRDKind.Kind && !kinds.IsMachineAPIGroup(groupOfCRD)
 	selectsAnyNamespace := target.Kind == manifest.Namespace.Kind && target.Name == ""
 
 	switch {
@@ -80,12 +80,12 @@ func targetKinds(edit kustomize.Edit) []string {
 	case kinds.MakesSecret(model.GroupKind{Group: target.Group, Kind: target.Kind}): // such as a SealedSecret
 		return []string{manifest.Secret.Kind}
 	case target.Kind == "" && target.Name == "": // it selects by labels or the like
-		if edit.Deletes() && edit.MaySelect(manifest.CRD) {
-			return []string{manifest.CRD.Kind}
+		if edit.Deletes() && edit.MaySelect(model.CRDKind) {
+			return []string{model.CRDKind.Kind}
 		}
 		return nil
 	case target.Kind == "": // it selects by name alone
-		return []string{manifest.ConfigMap.Kind, manifest.Secret.Kind, manifest.Namespace.Kind, manifest.CRD.Kind}
+		return []string{manifest.ConfigMap.Kind, manifest.Secret.Kind, manifest.Namespace.Kind, model.CRDKind.Kind}
 	}
 	return []string{target.Kind}
 }

@@ -206,7 +206,7 @@ func mattersOnlyByName(o *model.Object) bool {
 		return false
 	case kinds.MachineRelated(o), install.InstallsController(o):
 		return false
-	case gk == manifest.CRD:
+	case gk == model.CRDKind:
 		_, group, _ := strings.Cut(o.Name, ".")
 		return !kinds.IsMachineAPIGroup(group)
 	}

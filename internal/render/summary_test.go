@@ -44,7 +44,7 @@ func recalled(t *testing.T, first, next func(*render.Recipe)) *render.Unit {
 
 func TestWhichReleasesAreAddOns(t *testing.T) {
 	crd := func(name string) *render.Output {
-		return outputOf(t, pipelinetest.Object(manifest.CRD, "name: "+name, ""))
+		return outputOf(t, pipelinetest.Object(model.CRDKind, "name: "+name, ""))
 	}
 	for name, tc := range map[string]struct {
 		output *render.Output

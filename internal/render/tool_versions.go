@@ -277,12 +277,7 @@ func argoCDVersionOf(o *model.Object) version.Version {
 
 func isArgoCDComponent(o *model.Object) bool {
 	label, _ := o.Label(wellknown.AppNameLabel)
-	for _, part := range argoCDComponents {
-		if label == part || strings.HasSuffix(o.Name, part) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(argoCDComponents, func(part string) bool { return label == part || strings.HasSuffix(o.Name, part) })
 }
 
 func imageVersion(workload *model.Object, imageName string) version.Version {

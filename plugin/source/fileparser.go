@@ -151,7 +151,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 }
 
 func isMachineCRD(o *model.Object) bool {
-	return o.GroupKind() == manifest.CRD && kinds.DescribesMachines(model.GroupKind{Group: o.Find("spec", "group").Text()})
+	return o.GroupKind() == model.CRDKind && kinds.DescribesMachines(model.GroupKind{Group: o.Find("spec", "group").Text()})
 }
 
 const alwaysRelevant = true

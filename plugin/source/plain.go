@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
@@ -52,7 +51,7 @@ func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 // So it reads the pipe again without the filter, and keeps one object that Flux or Argo CD has marked
 // with the name of its owner.
 func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Streamed) pipeline.Streamed {
-	mayBeTracked := func(gk model.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
+	mayBeTracked := func(gk model.GroupKind) bool { return gk != model.CRDKind } // Argo CD does not mark CRDs
 	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeTracked) {
 		return streamed
 	}
@@ -63,7 +62,7 @@ func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Stream
 	}
 	for _, tracked := range unfiltered.Objects.Every() {
 		if inventory.MayNameUnit([]*model.Object{tracked}) {
-			isRedundant := func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD }
+			isRedundant := func(other *model.Object) bool { return other != tracked && other.GroupKind() != model.CRDKind }
 			unfiltered.Objects = unfiltered.Objects.Without(isRedundant)
 			return unfiltered
 		}

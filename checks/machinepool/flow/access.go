@@ -53,7 +53,7 @@ func (v *Value) resourceAttribute(name string) *Value {
 // element returns the taints of an arbitrary element of v.
 func (v *Value) element() *Value {
 	elements := []*Value{}
-	for _, k := range sortedKeys(v.fields) {
+	for _, k := range slices.Sorted(maps.Keys(v.fields)) {
 		elements = append(elements, v.fields[k])
 	}
 	if v.anyElement != nil {
@@ -79,10 +79,6 @@ func unionOfAttributes(attributes []*Value) *Value {
 		t.yesForSomeAttributes |= t.yes &^ certainInAll
 		return t
 	})
-}
-
-func sortedKeys(m map[string]*Value) []string {
-	return slices.Sorted(maps.Keys(m))
 }
 
 // atPath returns the taints at a path of names without indexes. For example, disk.labels covers the

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
@@ -80,7 +82,7 @@ func (v *Value) nth(k int) *Value {
 		return f
 	}
 	isMapWithKnownKeys := !v.isList && v.anyElement == nil
-	if keys := sortedKeys(v.fields); isMapWithKnownKeys && k < len(keys) {
+	if keys := slices.Sorted(maps.Keys(v.fields)); isMapWithKnownKeys && k < len(keys) {
 		return v.fields[keys[k]]
 	}
 	return v.element()

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -92,7 +93,7 @@ func (n *Node) updateTaintExcept(except []string) Taint {
 		return *n.cachedUpdate
 	}
 	var t Taint
-	for _, name := range sortedKeys(n.effectiveArguments().fields) {
+	for _, name := range slices.Sorted(maps.Keys(n.effectiveArguments().fields)) {
 		if !slices.Contains(except, name) {
 			t = joinDeterministically(t, n.effectiveArguments().fields[name].totalTaint())
 		}

@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
@@ -44,7 +47,7 @@ func (n *Node) Without(path string) Taint {
 }
 
 // Arguments lists the written arguments and nested blocks, sorted.
-func (n *Node) Arguments() []string { return sortedKeys(n.writtenArguments().fields) }
+func (n *Node) Arguments() []string { return slices.Sorted(maps.Keys(n.writtenArguments().fields)) }
 
 // Known reports whether the table knows the type of the resource.
 func (n *Node) Known() bool { return n.typeFacts != nil }

@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
@@ -19,7 +22,7 @@ func mergeObjects(args []*Value) *Value {
 		}
 		out.ownTaint = join(out.ownTaint, a.ownTaint)
 		out.mayLackFields = out.mayLackFields || a.mayLackFields
-		for _, k := range sortedKeys(a.fields) {
+		for _, k := range slices.Sorted(maps.Keys(a.fields)) {
 			if a.mayLackFields { // The earlier value may survive.
 				out.fields[k] = union(out.fields[k], a.fields[k])
 			} else {

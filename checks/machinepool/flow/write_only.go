@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -36,7 +38,7 @@ func (n *Node) limitWriteOnlyTaints(v *Value) *Value {
 		return v
 	}
 	out := v
-	for _, name := range sortedKeys(v.fields) {
+	for _, name := range slices.Sorted(maps.Keys(v.fields)) {
 		if limited := n.limitedArgument(v, name); limited != v.fields[name] {
 			changed := *out // Values are shared, so change a copy.
 			changed.fields = withField(out.fields, name, limited)
@@ -68,7 +70,7 @@ func (n *Node) limitedArgument(block *Value, name string) *Value {
 // reads it. The argument is then either write-only or in ignore_changes.
 func (n *Node) whyArgumentIsStale(input inputSet) (why string, at hcl.Range) {
 	arguments := n.writtenArguments().fields
-	for _, name := range sortedKeys(arguments) {
+	for _, name := range slices.Sorted(maps.Keys(arguments)) {
 		mayReadInput := arguments[name].totalTaint().certainty(input) != No
 		if n.Argument(name).certainty(input) != No || !mayReadInput { // The input is applied, or the argument does not read it.
 			continue

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var ambiguousNamespace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -23,6 +24,6 @@ var ambiguousNamespace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if len(p.SharedNamespace) > 0 {
 		out.Report(newFinding(p, p.Object, p.Object.Get("spec", "clusterName"), "HostedCluster "+strings.Join(p.SharedNamespace, ", ")+
 			" gets the same control plane namespace as this pool's cluster ("+p.ControlPlaneNamespace+"), so the objects of the clusters are mixed there; "+
-			"the annotation "+nodepool.AnnotationNodePool+" of an object shows which NodePool owns it"))
+			"the annotation "+wellknown.NodePoolAnnotation+" of an object shows which NodePool owns it"))
 	}
 }}

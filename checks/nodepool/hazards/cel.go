@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // CELEdited returns a CEL variable that lists the operator-owned annotations that a write changes.
@@ -16,7 +17,7 @@ const celHandEdit = "[variables.edited].filter(e, size(e) > 0).map(e, 'NodePool/
 
 // CELPool returns a CEL variable with the name of the NodePool that a Secret belongs to, or "".
 func CELPool() model.Variable {
-	return model.Variable{Name: "pool", CEL: "oldObject.metadata.?annotations[?'" + nodepool.AnnotationNodePool + "'].orValue('').split('/').filter(part, part != '')" +
+	return model.Variable{Name: "pool", CEL: "oldObject.metadata.?annotations[?'" + wellknown.NodePoolAnnotation + "'].orValue('').split('/').filter(part, part != '')" +
 		".map(part, string(part)).transformList(i, part, i == 1, part).join('')"}
 }
 

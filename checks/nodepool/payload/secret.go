@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // State says whether the value of a Secret's key is readable, and why not.
@@ -47,7 +47,7 @@ func Field(secret *model.Object, key string) ([]byte, State) {
 		return nil, Absent
 	case isRedacted(text):
 		return nil, Redacted
-	case poolspec.Encrypted(text):
+	case mask.IsEncrypted(text):
 		return nil, Encrypted
 	case len(text) > maxValueSize/3*4:
 		return nil, Malformed
@@ -71,7 +71,7 @@ func classifyValue(raw []byte) ([]byte, State) {
 		return nil, Elided
 	case isRedacted(text):
 		return nil, Redacted
-	case poolspec.Encrypted(text):
+	case mask.IsEncrypted(text):
 		return nil, Encrypted
 	case len(raw) > maxValueSize:
 		return nil, Malformed

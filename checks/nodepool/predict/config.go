@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -86,7 +86,7 @@ func (p *pool) findConfigEdits(list configList) configEdits {
 		case hasNewContent && !hasOldContent:
 			edits.possiblyEdited = append(edits.possiblyEdited, contentEffect(configMapNotInBase))
 		case oldContent == newContent: // not edited
-		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
+		case mask.IsEncrypted(oldContent) || mask.IsEncrypted(newContent):
 			edits.possiblyEdited = append(edits.possiblyEdited, contentEffect(configMapEncrypted))
 		default:
 			edits.edited = append(edits.edited, contentEffect(configMapEdited))

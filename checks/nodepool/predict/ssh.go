@@ -65,7 +65,7 @@ func hasEmptySSHKey(secret *model.Object) bool {
 // deployedSSHKey is the control plane's copy of the public key in base64, or "". HyperShift keeps it in
 // a ConfigMap, as a MachineConfig with one user.
 func (r *poolPairer) deployedSSHKey(hc *model.Object) string {
-	o := getObject(r.snapshots.base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
+	o := getObject(r.snapshots.base, nodepool.ConfigMapKind, hosted.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
 	if o == nil {
 		return ""
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/references"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
@@ -159,7 +160,7 @@ func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (d
 	return nodepool.Yes, "the HyperShift operator no longer needs this Secret, and no Machine, MachineSet or MachineDeployment references its payload", ""
 }
 
-const notInInput = "the input lacks the Secret, or its annotation " + nodepool.AnnotationNodePool
+const notInInput = "the input lacks the Secret, or its annotation " + wellknown.NodePoolAnnotation
 
 const readAgain = "read the pool's objects and Secrets again, at the same time"
 

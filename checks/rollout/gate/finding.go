@@ -41,7 +41,7 @@ func (in *Input) formerFindings(r rollout.Rollout) []model.FormerFinding {
 	}
 	var out []model.FormerFinding
 	for _, former := range in.Former(r) {
-		rule := notKnownID
+		rule := NotKnownID
 		if former.Replaces() && in.requiresPermission() {
 			rule = notAllowedID
 		}

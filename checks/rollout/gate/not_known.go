@@ -9,10 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-const notKnownID = "rollout/not-known"
+// NotKnownID is the rule that blocks a change if `check` cannot tell whether it replaces machines.
+const NotKnownID = "rollout/not-known"
 
 var notKnown = Rule{Meta: model.Meta{
-	ID: notKnownID, Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: NotKnownID, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "It is unknown whether machines would roll",
 	Why:    "A change that `check` could not evaluate may replace machines, so it must not pass unnoticed. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
 	Fix:    "If the report lists files or objects as missing, give them to `check`. Otherwise, review the change and record an approval with `kubectl rollout-pin approve`.",
@@ -61,7 +62,7 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed the limit of %d %s", poolName(r)+outcome, *in.MaxMachines, limitNames)
 			f := in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: in.unknownSizeAdvice()})
 			for i := range f.Former {
-				f.Former[i].Rule = notKnownID // The size was unknown to earlier releases too.
+				f.Former[i].Rule = NotKnownID // The size was unknown to earlier releases too.
 			}
 			report(f)
 		}

@@ -1,6 +1,9 @@
 package plan
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
 
 // heldPools names the pools that a pin (their own version) or an annotation keeps from a new topology version.
 func heldPools(in Input) []string {
@@ -45,10 +48,5 @@ func FirstViolation(in Input, worker version.Version) (at version.Version, ok bo
 	if err != nil {
 		return version.Version{}, false
 	}
-	for _, s := range steps {
-		if !version.SameMajor(s, worker) || Headroom(s, worker) < 0 {
-			return s, true
-		}
-	}
-	return version.Version{}, false
+	return lists.Find(steps, func(s version.Version) bool { return !version.SameMajor(s, worker) || Headroom(s, worker) < 0 })
 }

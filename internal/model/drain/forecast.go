@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // Forecast predicts what would keep the drains of each pool from finishing. The results are in the order
@@ -109,9 +110,7 @@ func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
 func lastHeartbeat(nodes []*workloadcluster.Node) time.Time {
 	var last time.Time
 	for _, n := range nodes {
-		if beat := n.Ready().LastHeartbeatTime.Time; beat.After(last) {
-			last = beat
-		}
+		last = timestamps.Latest(last, n.Ready().LastHeartbeatTime.Time)
 	}
 	return last
 }

@@ -30,9 +30,7 @@ type Argument struct {
 }
 
 // Flag returns the name with its underscores replaced, as the components read it.
-func (a Argument) Flag() string { return normalizeFlag(a.Name) }
-
-func normalizeFlag(name string) string { return flagtable.Normalize(name) }
+func (a Argument) Flag() string { return flagtable.Normalize(a.Name) }
 
 // Written returns the flag or field as the user wrote it.
 func (a Argument) Written() string { return cmp.Or(a.KubeletConfigField, "--"+a.Name) }

@@ -1,10 +1,14 @@
 package kubeflags
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
+)
 
 // ReadsValue reports whether a rule depends on the value of a flag, and not only on its name.
 func ReadsValue(flag string) bool {
-	flag = normalizeFlag(flag)
+	flag = flagtable.Normalize(flag)
 	switch flag {
 	case "feature-gates", "cloud-provider", "node-labels", "enforce-node-allocatable":
 		return true

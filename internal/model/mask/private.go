@@ -37,7 +37,7 @@ func (f Field) isSafeToStore() bool {
 	return isOrdinaryText(placeholder.ReplaceAllString(f.Text, ""))
 }
 
-// IsEncrypted reports whether the text has the form of SOPS ciphertext.
+// IsEncrypted reports whether the text is SOPS ciphertext, or the placeholder for what a chart computes from it.
 func IsEncrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 
 // describesVariable reports whether the field is part of a variable's schema, and not an example value.

@@ -44,14 +44,10 @@ func Text(v model.Value) string {
 	return v.Text()
 }
 
-// Encrypted reports whether the text is SOPS ciphertext, or the placeholder for a value that a chart
-// computes from one.
-func Encrypted(text string) bool { return mask.IsEncrypted(text) }
-
 // IsUnknownText reports whether the text stands in for a real value: a variable, SOPS ciphertext, an
 // Argo CD Vault placeholder, or a checksum from the snapshot command.
 func IsUnknownText(text string) bool {
-	if model.ContainsVariable(text) || Encrypted(text) {
+	if model.ContainsVariable(text) || mask.IsEncrypted(text) {
 		return true
 	}
 	return strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -72,7 +73,7 @@ func (s Size) AutoscalerMaximum() int {
 func (s Size) ScaledToZero() bool { return Text(s.Replicas) == "0" }
 
 // Encrypted reports whether the replicas are written, but cannot be read.
-func (s Size) Encrypted() bool { return Encrypted(s.Replicas.Text()) }
+func (s Size) Encrypted() bool { return mask.IsEncrypted(s.Replicas.Text()) }
 
 // Number parses an integer, which may be quoted as in an annotation. It returns nil for anything else.
 func Number(v model.Value) *int {

@@ -81,7 +81,7 @@ const (
 	ConversionDataAnnotation      = "cluster.x-k8s.io/conversion-data"
 	DeferUpgradeAnnotation        = "topology.cluster.x-k8s.io/defer-upgrade"
 	HoldUpgradeSequenceAnnotation = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
-	NodePoolAnnotation            = "hypershift.openshift.io/nodePool"
+	NodePoolAnnotation            = "hypershift.openshift.io/nodePool" // on every child of a pool: "namespace/name"
 	PausedAnnotation              = "cluster.x-k8s.io/paused"
 	SkipPreflightChecksAnnotation = "machineset.cluster.x-k8s.io/skip-preflight-checks"
 	SkipRemediationAnnotation     = "cluster.x-k8s.io/skip-remediation"

@@ -89,7 +89,7 @@ func findDeletions(outcomes []*Outcome) deletions {
 // to an object of that kind. Its deletion fails the check by itself, and does not cascade: the approvals that
 // users have stored name only the CRD, and would not cover further objects.
 func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
-	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 {
+	if crd.GroupKind != model.CRDKind || len(crd.Old) == 0 {
 		return false
 	}
 	if crd.Old[0].Find("spec").Exists() {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -13,7 +14,7 @@ import (
 func namespace(name string) string { return delivered(manifest.Namespace, "name: "+name, "") }
 
 func crd(group, kind string) string {
-	return delivered(manifest.CRD, "name: "+strings.ToLower(kind)+"s."+group, "group: "+group+", names: {kind: "+kind+"}")
+	return delivered(model.CRDKind, "name: "+strings.ToLower(kind)+"s."+group, "group: "+group+", names: {kind: "+kind+"}")
 }
 
 // rootNamespace is a Namespace that root delivers.

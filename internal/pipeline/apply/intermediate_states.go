@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -218,7 +219,7 @@ func SkipsOutput(u *render.Unit) bool {
 	}
 	// An automated sync that would prune every object is skipped.
 	isEmpty := u.Rendered() && len(u.Objects) == 0 && len(u.SkippedKinds()) == 0
-	allowsEmpty := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "automated", "allowEmpty"))
+	allowsEmpty := poolspec.IsTrue(u.Definition.Find("spec", "syncPolicy", "automated", "allowEmpty"))
 	return u.MissesKustomization() || isEmpty && !allowsEmpty && !syncsManually(&target.Unit{Unit: u})
 }
 

@@ -41,7 +41,7 @@ func TestPruningStartsWhereMachinesMayBeLeftBehind(t *testing.T) {
 		return inHead("u", func(u *target.Unit) { u.Pending, u.Content = true, content })
 	}
 	texts{
-		"a Cluster":                         {over(delivered(manifest.Cluster, "name: a", "")), starts},
+		"a Cluster":                         {over(delivered(model.ClusterKind, "name: a", "")), starts},
 		"the cluster of a product":          {over(delivered(model.GroupKind{Group: "anywhere.eks.amazonaws.com", Kind: "Cluster"}, "name: a", "")), starts},
 		"a pool that only the base has":     {edit(off+old, on), starts},
 		"a pool that only the head has":     {edit(off, on+old), starts},

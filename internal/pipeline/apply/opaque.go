@@ -190,7 +190,7 @@ func visiblyChanged(now, old model.Value, keys []string) bool {
 
 // findUnstableField records a randomly generated field that replaces machines on every sync.
 func (o *Outcome) findUnstableField() {
-	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
+	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != model.ClusterClassKind {
 		return
 	}
 	for _, field := range o.RenderedInHead[0].Opaque {

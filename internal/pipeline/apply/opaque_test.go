@@ -32,7 +32,7 @@ func TestAnOpaqueFieldPutsAnObjectInDoubt(t *testing.T) {
 	laidOut, guard, masked, assumed, unanswered := image, image, image, image, image
 	laidOut.Layout, guard.Guard, masked.Masked, assumed.Assumed, unanswered.Unanswered = "quoted", true, true, true, true
 	same := func(facts ...fact) change { return poolEdit("image: old", "image: old", facts...) }
-	cluster := pruning + delivered(manifest.Cluster, "name: a", "")
+	cluster := pruning + delivered(model.ClusterKind, "name: a", "")
 	texts{
 		"its token changes":             {same(hidden(image)), changed},
 		"its token stays":               {same(inBase("u", hides(image)), inHead("u", hides(image))), ""},
@@ -94,8 +94,8 @@ func TestARandomFieldIsUnstable(t *testing.T) {
 	}
 	texts{
 		"in a pool":                       {with(pipelinetest.Pool, random), "spec.image"},
-		"in a Cluster":                    {with(manifest.Cluster, random), "spec.image"},
-		"in a ClusterClass":               {with(manifest.ClusterClass, random), "spec.image"},
+		"in a Cluster":                    {with(model.ClusterKind, random), "spec.image"},
+		"in a ClusterClass":               {with(model.ClusterClassKind, random), "spec.image"},
 		"not in a kind without machines":  {with(manifest.ConfigMap, random), ""},
 		"not in a label":                  {with(pipelinetest.Pool, label), ""},
 		"not a field that is only hidden": {with(pipelinetest.Pool, render.Opaque{Field: "spec.image"}), ""},

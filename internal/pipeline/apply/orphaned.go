@@ -3,6 +3,7 @@ package apply
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -51,7 +52,7 @@ func PreservesResources(u *target.Unit) bool {
 	if u.InputsChanged {
 		return false // the change may also edit the files that the Applications apply
 	}
-	preserves := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
+	preserves := poolspec.IsTrue(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
 	mayAddFinalizer := u.Definition.Mentions("resources-finalizer") // with it, Argo CD deletes the objects anyway
 	return preserves && !mayAddFinalizer && !keepsOldFinalizers(u)
 }

@@ -51,7 +51,7 @@ func TestTheObjectsOfARemovedUnitStay(t *testing.T) {
 
 		"a Namespace is deleted":     {removedWith(v, object(manifest.Namespace, ""), ""), ""},
 		"a Namespace may be deleted": {removedWith(other(""), object(manifest.Namespace, ""), ""), ""},
-		"a CRD is deleted":           {removedWith(v, object(manifest.CRD, ""), ""), ""},
+		"a CRD is deleted":           {removedWith(v, object(model.CRDKind, ""), ""), ""},
 		"a Namespace is kept":        {removedWith(keepingV, object(manifest.Namespace, ""), ""), orphans},
 		"a Namespace is created":     {removedWith(v, "", object(manifest.Namespace, "")), orphans},
 

@@ -166,11 +166,11 @@ func (g ownerGraph) ownersOf(o *Outcome) []model.Reference {
 }
 
 func clusterNamedBy(pool *model.Object) []model.Reference {
-	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: pool.Namespace, Name: pool.Find("spec", "clusterName").Text()}
+	cluster := model.Reference{GroupKind: model.ClusterKind, Namespace: pool.Namespace, Name: pool.Find("spec", "clusterName").Text()}
 	if cluster.Name == "" {
 		return nil
 	}
-	if pool.GroupKind() == manifest.NodePool {
+	if pool.GroupKind() == model.NodePoolKind {
 		cluster.GroupKind = manifest.HostedCluster
 	}
 	return []model.Reference{cluster}

@@ -35,7 +35,7 @@ func pruneByKustomization(u *target.Unit, o *model.Object) effect {
 	switch {
 	case !setting.Exists():
 		return effect{MayDelete, andPruneNotSet}
-	case !manifest.IsTrue(setting), fluxKeeps(o):
+	case !poolspec.IsTrue(setting), fluxKeeps(o):
 		return notPruned
 	}
 	return pruned
@@ -98,5 +98,5 @@ func syncsManually(application *target.Unit) bool {
 }
 
 func prunesAutomatically(application *target.Unit) bool {
-	return !syncsManually(application) && manifest.IsTrue(application.Definition.Find("spec", "syncPolicy", "automated", "prune"))
+	return !syncsManually(application) && poolspec.IsTrue(application.Definition.Find("spec", "syncPolicy", "automated", "prune"))
 }

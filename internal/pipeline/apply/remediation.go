@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -23,7 +24,7 @@ func uninstallsOnFailure(u *target.Unit) bool {
 	// Each retry follows a remediation, and a negative number retries for ever.
 	retries := remediation.Find("retries")
 	hasRetries := retries.Exists() && retries.Text() != "0"
-	return hasRetries || manifest.IsTrue(remediation.Find("remediateLastFailure"))
+	return hasRetries || poolspec.IsTrue(remediation.Find("remediateLastFailure"))
 }
 
 // markUninstallRemediation handles HelmReleases with the remediation strategy uninstall. If a webhook

@@ -102,7 +102,7 @@ func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) 
 // Argo CD adds none to CRDs (reposerver/repository/repository.go), and prunes only what it tracks. That
 // is no proof, as the label can be configured. So it spares only a CRD whose removal is itself uncertain.
 func isUntrackedCRD(baseUnit *target.Unit, o *model.Object) bool {
-	if o.GroupKind() != manifest.CRD || !definedBy(baseUnit, manifest.Application) {
+	if o.GroupKind() != model.CRDKind || !definedBy(baseUnit, manifest.Application) {
 		return false
 	}
 	return !inventory.MayBeTracked(o)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -109,7 +110,7 @@ func preserveResourcesEdit(set *target.Unit) string {
 	switch {
 	case keepsOldFinalizers(set):
 		return setting + set.String() + ", with no finalizer in its template, and remove applicationsSync: create-delete, so that Argo CD updates the existing Applications"
-	case manifest.IsTrue(set.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion")):
+	case poolspec.IsTrue(set.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion")):
 		return "remove the resources finalizer from the template of " + set.String() + ", where it overrides preserveResourcesOnDeletion"
 	case set.Definition.Mentions("resources-finalizer"):
 		return setting + set.String() + ", and remove the resources finalizer from its template"

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -41,7 +42,7 @@ func helmKeeps(o *model.Object) bool {
 // from the release, and never deletes them.
 func isInCRDFolder(o *model.Object) bool {
 	folders := strings.Split(o.Origin.Template, "/")
-	if o.GroupKind() != manifest.CRD || slices.Contains(folders, "templates") {
+	if o.GroupKind() != model.CRDKind || slices.Contains(folders, "templates") {
 		return false
 	}
 	return slices.Contains(folders, "crds")
@@ -146,7 +147,7 @@ func whyForced(rendered target.DeliveredObject) wording.Reason {
 
 func usesForce(rendered target.DeliveredObject) bool {
 	if deliveredBy(rendered, manifest.Kustomization) {
-		return manifest.IsTrue(rendered.Unit.Definition.Find("spec", "force")) || hasFluxSetting(rendered.Object.Object, "force", "enabled")
+		return poolspec.IsTrue(rendered.Unit.Definition.Find("spec", "force")) || hasFluxSetting(rendered.Object.Object, "force", "enabled")
 	}
 	return deliveredBy(rendered, manifest.Application) && syncsWith(rendered, "Force")
 }
@@ -217,4 +218,4 @@ func parentSkipsUpdates(u *target.Unit) bool {
 	return u.ParentUnit != nil && settingThatSkipsUpdates(target.DeliveredObject{Object: u.Definition, Unit: u.ParentUnit}) != ""
 }
 
-func setsSuspend(u *target.Unit) bool { return manifest.IsTrue(u.Definition.Find("spec", "suspend")) }
+func setsSuspend(u *target.Unit) bool { return poolspec.IsTrue(u.Definition.Find("spec", "suspend")) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/argoignore"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -71,9 +72,9 @@ func (o *Outcome) WhatResetsReplicas() string {
 	release := o.RenderedInHead[0].Unit
 	spec := release.Definition.Find("spec")
 	// A server-side apply takes back every field of the chart, even those in driftDetection.ignore.
-	patchesOnlyEdits := spec.Find("upgrade", "serverSideApply").Text() == "disabled" && !manifest.IsTrue(spec.Find("upgrade", "force"))
+	patchesOnlyEdits := spec.Find("upgrade", "serverSideApply").Text() == "disabled" && !poolspec.IsTrue(spec.Find("upgrade", "force"))
 	switch {
-	case manifest.IsTrue(spec.Find("suspend")):
+	case poolspec.IsTrue(spec.Find("suspend")):
 		return ""
 	case o.startsCorrectingReplicas():
 		return "the drift correction of " + release.String()

@@ -88,9 +88,9 @@ func TestDeletionsAgainstADump(t *testing.T) {
 		"Helm's annotations":                        {release(chartSpec), storedPool(helmNotes), apply.Delete},
 		"its chart is not at hand":                  {release("chart: {spec: {chart: remote, sourceRef: {kind: HelmRepository, name: remote}}}"), storedPool(helmLabels), apply.Absent},
 		"the dump lacks a CRD that the chart drops": {release(chartSpec), storedPool("") + releaseWithCRD, apply.MayDelete},
-		"that CRD is from the folder crds":          {release(chartSpec), storedPool("") + releaseWithCRD + stored(manifest.CRD, "name: "+poolCRD+", "+helmLabels, ""), apply.Absent},
+		"that CRD is from the folder crds":          {release(chartSpec), storedPool("") + releaseWithCRD + stored(model.CRDKind, "name: "+poolCRD+", "+helmLabels, ""), apply.Absent},
 		"the chart still has it there": {
-			release(chartSpec) + "-- chart/crds/pool.yaml --\n" + pipelinetest.Object(manifest.CRD, "name: "+poolCRD, ""), storedPool("") + releaseWithCRD, apply.Absent,
+			release(chartSpec) + "-- chart/crds/pool.yaml --\n" + pipelinetest.Object(model.CRDKind, "name: "+poolCRD, ""), storedPool("") + releaseWithCRD, apply.Absent,
 		},
 		"its HelmRelease is pruned": {
 			pruning, storedPool(helmLabels) + stored(manifest.HelmRelease, "name: shop, "+fluxLabels, chartSpec), apply.Delete,

@@ -143,5 +143,5 @@ func (index *ownerIndex) owns(o *owner, object *model.Object) bool {
 // IsFromCRDFolder reports whether a HelmRelease has installed an object from the folder crds of its chart.
 // Helm neither annotates nor deletes those. For a CRD that could not be read, this is unknown.
 func IsFromCRDFolder(owner model.GroupKind, object *model.Object) bool {
-	return owner == manifest.HelmRelease && object.GroupKind() == manifest.CRD && !HasOnlyName(object) && helmRelease(object).name == ""
+	return owner == manifest.HelmRelease && object.GroupKind() == model.CRDKind && !HasOnlyName(object) && helmRelease(object).name == ""
 }

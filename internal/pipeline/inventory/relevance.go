@@ -57,7 +57,7 @@ func (c *Classifier) OfName(ref model.Reference) Relevance {
 		return Undecided // Losing an SSH key deletes no machine, and an annotation may protect the Secret.
 	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref):
 		return Relevant
-	case gk == manifest.ConfigMap, gk == manifest.ClusterClass, kinds.MakesSecret(gk):
+	case gk == manifest.ConfigMap, gk == model.ClusterClassKind, kinds.MakesSecret(gk):
 		return Undecided
 	case IsInstaller(gk) && !c.isDeclaredUnrelated(ref):
 		return Undecided
@@ -68,7 +68,7 @@ func (c *Classifier) OfName(ref model.Reference) Relevance {
 // OfObject classifies an object that was read from a cluster or a dump.
 func (c *Classifier) OfObject(o *model.Object) Relevance {
 	switch gk := o.GroupKind(); {
-	case c.OfName(o.Reference()) == Relevant, gk == manifest.ClusterClass, kinds.IsTemplate(gk), kinds.IsNodeConfig(o):
+	case c.OfName(o.Reference()) == Relevant, gk == model.ClusterClassKind, kinds.IsTemplate(gk), kinds.IsNodeConfig(o):
 		return Relevant
 	case slices.Contains(Kinds, gk):
 		return Irrelevant // The objects in its own inventory are classified instead.
@@ -133,7 +133,7 @@ func (c *Classifier) deletesMachines(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
 	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsDeletableNamespace(ref), kinds.AnyHasKind(c.settings.MachineKinds, gk):
 		return true
-	case gk == manifest.CRD:
+	case gk == model.CRDKind:
 		group := definedGroup(ref)
 		isDeclared := slices.ContainsFunc(c.settings.MachineKinds, func(kind kinds.Link) bool { return kind.Group == group })
 		return isDeclared || kinds.HasMachineKinds(group)
@@ -175,14 +175,14 @@ func (c *Classifier) isDeclaredUnrelated(ref model.Reference, charts ...string) 
 }
 
 // IsContainer reports whether Kubernetes deletes other objects along with one of the kind.
-func IsContainer(gk model.GroupKind) bool { return manifest.IsNamespace(gk) || gk == manifest.CRD }
+func IsContainer(gk model.GroupKind) bool { return manifest.IsNamespace(gk) || gk == model.CRDKind }
 
 // CascadeDeleted returns those of the pools that are in a pruned Namespace, or in the API group of a pruned CRD.
 func CascadeDeleted(pruned []model.Reference, pools []*model.Object) []*model.Object {
 	containers := lists.Filter(pruned, func(ref model.Reference) bool { return IsContainer(ref.GroupKind) })
 	return lists.Filter(pools, func(pool *model.Object) bool {
 		return slices.ContainsFunc(containers, func(container model.Reference) bool {
-			if container.GroupKind == manifest.CRD {
+			if container.GroupKind == model.CRDKind {
 				return definedGroup(container) == pool.Group()
 			}
 			return manifest.IsDeletableNamespace(container) && container.Name == pool.Namespace

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -31,7 +32,7 @@ func Entries(o *model.Object) ([]model.Reference, error) {
 		if o.GroupKind() == manifest.ApplicationSet {
 			ref.GroupKind = manifest.Application
 		}
-		if !manifest.IsTrue(entry.Find("hook")) {
+		if !poolspec.IsTrue(entry.Find("hook")) {
 			refs = append(refs, ref)
 		}
 	}
@@ -96,7 +97,7 @@ var ofPoolLabels = []string{wellknown.ClusterAPIGroup + "/deployment-name", well
 // its label on the Cluster too, which does come from a manifest.
 func IsOfTopology(o *model.Object) bool {
 	_, labeled := o.Label(wellknown.TopologyOwnedLabel)
-	return labeled && o.GroupKind() != manifest.Cluster
+	return labeled && o.GroupKind() != model.ClusterKind
 }
 
 // Generated reports whether a controller created an object. It may have copied the labels and

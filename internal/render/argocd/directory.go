@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -69,10 +70,10 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 // isCandidate applies the options of a directory source, except its patterns, to a path inside it.
 func isCandidate(options model.Value, name string) bool {
 	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
-	if !isManifest && !manifest.IsTrue(options.Find("disableExtensionFilter")) {
+	if !isManifest && !poolspec.IsTrue(options.Find("disableExtensionFilter")) {
 		return false
 	}
-	return !strings.Contains(name, "/") || manifest.IsTrue(options.Find("recurse"))
+	return !strings.Contains(name, "/") || poolspec.IsTrue(options.Find("recurse"))
 }
 
 func outputOfManifests(files []selectedFile) *render.Output {

@@ -8,6 +8,7 @@ import (
 	"helm.sh/helm/v4/pkg/strvals"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -44,9 +45,9 @@ func setReleaseOptions(rel *chart.Release, app *render.Object, options model.Val
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), app.Find("spec", "destination", "namespace").Text())
 	rel.KubeVersion = options.Find("kubeVersion").Text()
 	rel.APIVersions = manifest.StringItems(options.Find("apiVersions"))
-	rel.IncludeCRDs = !manifest.IsTrue(options.Find("skipCrds"))
-	rel.SkipSchema = manifest.IsTrue(options.Find("skipSchemaValidation"))
-	rel.SkipTests = manifest.IsTrue(options.Find("skipTests"))
+	rel.IncludeCRDs = !poolspec.IsTrue(options.Find("skipCrds"))
+	rel.SkipSchema = poolspec.IsTrue(options.Find("skipSchemaValidation"))
+	rel.SkipTests = poolspec.IsTrue(options.Find("skipTests"))
 }
 
 // noteChartAndValues keeps what is needed to tell, without rendering, which kinds the Application may output.
@@ -107,7 +108,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	var layers, parameters []render.File
 	for _, f := range files {
 		switch {
-		case f.missing && f.isValuesFile() && manifest.IsTrue(options.Find("ignoreMissingValueFiles")):
+		case f.missing && f.isValuesFile() && poolspec.IsTrue(options.Find("ignoreMissingValueFiles")):
 			continue
 		case f.missing:
 			return nil, manifest.Errorf(def.At(options), "the values file %s does not exist", strings.TrimPrefix(f.Name, render.External))
@@ -145,7 +146,7 @@ func setParameters(values chart.Values, parameters []model.Value, fileParameters
 	var set, setString []string
 	for _, p := range parameters {
 		assignment := p.Find("name").Text() + "=" + escapeCommas(env.expand(p.Find("value").Written()))
-		if manifest.IsTrue(p.Find("forceString")) {
+		if poolspec.IsTrue(p.Find("forceString")) {
 			setString = append(setString, assignment)
 		} else {
 			set = append(set, assignment)

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func withValues(template, options string) string {
@@ -58,7 +58,7 @@ func TestOptionsOfARelease(t *testing.T) {
 		"its values must fit the schema":    {Files: withValues(printsValues, "") + schema, Want: []string{"rejects values..."}},
 		"unless that is skipped":            {Files: withValues(printsValues, "skipSchemaValidation: true") + schema, Want: spec("")},
 	})
-	crds := file("pools/crds/a.yaml", pipelinetest.Object(manifest.CRD, "name: widgets.example.com", ""))
+	crds := file("pools/crds/a.yaml", pipelinetest.Object(model.CRDKind, "name: widgets.example.com", ""))
 	assert.Equal(t, []string{"widgets.example.com"}, delivered(unitOf(t, withValues("", "")+crds)))
 	assert.Empty(t, delivered(unitOf(t, withValues("", "skipCrds: true")+crds)))
 }

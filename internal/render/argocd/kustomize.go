@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
@@ -28,14 +29,14 @@ func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.
 
 	for key, v := range options.Find("commonAnnotations").Fields() {
 		text := v.Text()
-		if manifest.IsTrue(options.Find("commonAnnotationsEnvsubst")) {
+		if poolspec.IsTrue(options.Find("commonAnnotationsEnvsubst")) {
 			text = r.env.expand(text)
 		}
 		k.Set(manifest.StringNode(text), "commonAnnotations", key)
 	}
 
 	// Kustomize adds commonLabels to selectors too. An entry of `labels` leaves them alone.
-	if labels := options.Find("commonLabels"); !manifest.IsTrue(options.Find("labelWithoutSelector")) {
+	if labels := options.Find("commonLabels"); !poolspec.IsTrue(options.Find("labelWithoutSelector")) {
 		for key, v := range labels.Fields() {
 			k.Set(manifest.StringNode(r.env.expand(v.Text())), "commonLabels", key)
 		}

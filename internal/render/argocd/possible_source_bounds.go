@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
@@ -103,7 +104,7 @@ func objectMayMakeMachines(o *render.Object) bool {
 	if kinds.MachineRelated(o.Object) || manifest.ContentOf(o.GroupKind()) == manifest.Definitions {
 		return true
 	}
-	return o.GroupKind() == manifest.CRD && kinds.IsMachineAPIGroup(o.Find("spec", "group").Text())
+	return o.GroupKind() == model.CRDKind && kinds.IsMachineAPIGroup(o.Find("spec", "group").Text())
 }
 
 // mayBeUsedByPool is true for ConfigMaps, Secrets, hosts and Namespaces.

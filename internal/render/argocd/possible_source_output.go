@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -43,7 +44,7 @@ func (set *applicationSet) forEachClusterFile(merged possibleSource) []possibleS
 	if len(files) == 0 {
 		return []possibleSource{merged}
 	}
-	if manifest.IsTrue(merged.source.Find("helm", "ignoreMissingValueFiles")) {
+	if poolspec.IsTrue(merged.source.Find("helm", "ignoreMissingValueFiles")) {
 		files = append(files, noClusterFile)
 	}
 	return lists.Map(files, func(file string) possibleSource { return set.planAgain(merged, merged.build.Definition(), file) })

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -38,8 +39,8 @@ func TestWhatASetWithOutsideDataMayDeliver(t *testing.T) {
 		"nothing from a folder of workloads":     {fixed + addOn, nothing},
 		"anything from one with a pool":          {fixed + file("apps/web/a.yaml", pool("a")), anything},
 		"anything from one with a unit":          {fixed + file("apps/web/a.yaml", pipelinetest.Object(manifest.HelmRelease, "name: a", "")), anything},
-		"anything with a CRD of Cluster API":     {fixed + file("apps/web/a.yaml", pipelinetest.Object(manifest.CRD, "name: machines.cluster.x-k8s.io", "group: cluster.x-k8s.io")), anything},
-		"nothing with another CRD":               {fixed + file("apps/web/a.yaml", pipelinetest.Object(manifest.CRD, "name: widgets.example.com", "group: example.com")), nothing},
+		"anything with a CRD of Cluster API":     {fixed + file("apps/web/a.yaml", pipelinetest.Object(model.CRDKind, "name: machines.cluster.x-k8s.io", "group: cluster.x-k8s.io")), anything},
+		"nothing with another CRD":               {fixed + file("apps/web/a.yaml", pipelinetest.Object(model.CRDKind, "name: widgets.example.com", "group: example.com")), nothing},
 		"anything from one that is not rendered": {fixed + file("apps/web/a.jsonnet", "{}"), anything},
 		"values and Namespaces by name":          {fixed + file("apps/web/a.yaml", object("ConfigMap", "a"), object("Namespace", "b")), "ConfigMap/a Namespace/b"},
 		"any name, if a parameter is a part of it": {

@@ -63,7 +63,7 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 func mattersWithoutReference(o *model.Object) bool {
 	gk := o.GroupKind()
 	switch {
-	case gk == manifest.CRD:
+	case gk == model.CRDKind:
 		return kinds.IsMachineAPIGroup(o.Find("spec", "group").Text())
 	case kinds.RoleOf(gk) != kinds.Unrelated, kinds.IsHost(gk), manifest.ContentOf(gk).Has(fluxOrArgoObjects):
 		return true

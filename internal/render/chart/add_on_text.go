@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -136,7 +137,7 @@ func (t *addOnText) add(text string) {
 
 // groupOfCRD returns the API group that a document defines, if the document is one CRD and nothing else.
 func groupOfCRD(document string) (group string, isCRD bool) {
-	if !strings.Contains(document, "\nkind: "+manifest.CRD.Kind) || strings.Count("\n"+document, "\nkind:") != 1 {
+	if !strings.Contains(document, "\nkind: "+model.CRDKind.Kind) || strings.Count("\n"+document, "\nkind:") != 1 {
 		return "", false
 	}
 	match := crdGroup.FindStringSubmatch(document)

@@ -112,7 +112,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 			if !rel.isApplied(o) {
 				continue
 			}
-			if o.GroupKind() == manifest.CRD {
+			if o.GroupKind() == model.CRDKind {
 				r.StepState.NoteCRDText(o.Name, shared())
 			}
 			if len(o.Duplicates) > 0 {

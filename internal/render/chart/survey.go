@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -101,7 +102,7 @@ func isHarmlessKind(kind string) bool {
 	switch kind {
 	case manifest.ConfigMap.Kind, manifest.Secret.Kind: // a pool may read it
 		return false
-	case manifest.Namespace.Kind, manifest.CRD.Kind: // its deletion may delete pools
+	case manifest.Namespace.Kind, model.CRDKind.Kind: // its deletion may delete pools
 		return false
 	}
 	return render.BuiltInKind(kind) && !strings.HasSuffix(kind, "List")

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -120,7 +121,7 @@ func (s chartSource) packaged(g *render.Graph, c *chart.Chart) foundChart {
 	return foundChart{
 		chart:                    c,
 		valuesFiles:              s.valuesFiles(),
-		ignoreMissingValuesFiles: manifest.IsTrue(s.chartSpec.Find("ignoreMissingValuesFiles")),
+		ignoreMissingValuesFiles: poolspec.IsTrue(s.chartSpec.Find("ignoreMissingValuesFiles")),
 		version:                  s.version(g),
 	}
 }

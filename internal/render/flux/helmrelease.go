@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -63,7 +64,7 @@ func newRelease(r *render.Recipe, spec model.Value) *chart.Release {
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade = true
 	rel.IncludeCRDs = true
-	rel.SkipSchema = manifest.IsTrue(spec.Find("upgrade", "disableSchemaValidation"))
+	rel.SkipSchema = poolspec.IsTrue(spec.Find("upgrade", "disableSchemaValidation"))
 
 	renderers := spec.Find("postRenderers").Items()
 	rel.PostRenderers = lists.Map(renderers, func(v model.Value) string { return manifest.Canonical(v) })
@@ -103,7 +104,7 @@ func isUnrelatedRelease(g *render.Graph, rel *chart.Release, spec model.Value) b
 	values := manifest.Canonical(spec.Find("values"))
 	isChartInGit := rel.Source != nil
 	hasUnknownValues := rel.HasUnknownValues || len(g.Variables) > 0 || render.IsHidden(values)
-	hasOtherValues := spec.Find("valuesFrom").Exists() || manifest.IsTrue(spec.Find("upgrade", "preserveValues"))
+	hasOtherValues := spec.Find("valuesFrom").Exists() || poolspec.IsTrue(spec.Find("upgrade", "preserveValues"))
 	if isChartInGit || hasUnknownValues || hasOtherValues || chart.ReadsFiles(values) {
 		return false
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
@@ -14,7 +15,7 @@ import (
 // markPreservedValues marks machine-related objects as unknown if upgrade.preserveValues keeps earlier
 // values, which git does not show. Two revisions get the same mark only for the same keys and chart.
 func markPreservedValues(r *render.Recipe, rel *chart.Release) {
-	if !manifest.IsTrue(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
+	if !poolspec.IsTrue(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
 		return
 	}
 	r.RecordInput("preserveValues")

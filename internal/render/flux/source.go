@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -97,7 +98,7 @@ func lookUpSource(r *render.Recipe, ref model.Reference) sourceObject {
 		s.spec = s.object.Find("spec")
 		s.location.URL = cmp.Or(s.spec.Find("url").Text(), s.spec.Find("bucketName").Text())
 		s.location.Ref, s.location.Branch = revisionOf(s.spec)
-		s.location.SkipsSubmodules = !manifest.IsTrue(s.spec.Find("recurseSubmodules"))
+		s.location.SkipsSubmodules = !poolspec.IsTrue(s.spec.Find("recurseSubmodules"))
 		s.location.Layer = layerSelectionOf(s.spec)
 	}
 	return s

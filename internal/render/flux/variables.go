@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
@@ -70,7 +71,7 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.readSource(ref, r.LookUp(ref)); {
 		case complete: // its variables are in p.defined
-		case manifest.IsTrue(from.Find("optional")):
+		case poolspec.IsTrue(from.Find("optional")):
 			p.willSubstitute = max(p.willSubstitute, perhaps)
 		default:
 			p.willSubstitute = certainly

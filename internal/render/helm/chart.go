@@ -19,6 +19,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Chart is a loaded chart with its dependencies. It is safe for concurrent use.
@@ -141,10 +142,8 @@ func MergeValues(base, override map[string]any) map[string]any {
 }
 
 func rawFile(c *chart.Chart, name string) *common.File {
-	if i := slices.IndexFunc(c.Raw, func(f *common.File) bool { return f.Name == name }); i >= 0 {
-		return c.Raw[i]
-	}
-	return nil
+	file, _ := lists.Find(c.Raw, func(f *common.File) bool { return f.Name == name })
+	return file
 }
 
 // cloneChart copies the parts of a chart that Helm's dependency processing modifies.

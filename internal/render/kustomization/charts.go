@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 	"sigs.k8s.io/kustomize/kyaml/yaml/merge2"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -86,7 +87,7 @@ func renderHelmChart(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		Values:      values,
 		KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: apiVersions,
-		IncludeCRDs: manifest.IsTrue(spec.Find("includeCRDs")),
+		IncludeCRDs: poolspec.IsTrue(spec.Find("includeCRDs")),
 		Helm3:       r.UsesHelm3(),
 	})
 	if err != nil {
@@ -95,7 +96,7 @@ func renderHelmChart(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 	if rendered.MayDifferInHelm3 {
 		r.StepState.NoteHelmDifference()
 	}
-	return joinChartOutput(r, rendered, manifest.IsTrue(spec.Find("skipHooks")))
+	return joinChartOutput(r, rendered, poolspec.IsTrue(spec.Find("skipHooks")))
 }
 
 // valuesFiles lists valuesFile and then additionalValuesFiles. The first is "" for the chart's own values.

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -77,7 +78,7 @@ func (o *Overlay) AddCommonFields(from model.Value, t *revision.Tree, dir string
 	o.Replace("nameSuffix", from.Find("nameSuffix"))
 	o.Extend("patches", nodes(from.Find("patches").Items()))
 	o.Extend("components", lists.FilterMap(manifest.StringItems(from.Find("components")), func(name string) (*yaml.Node, bool) {
-		return manifest.StringNode(name), !manifest.IsTrue(from.Find("ignoreMissingComponents")) || t.Exists(path.Join(dir, name))
+		return manifest.StringNode(name), !poolspec.IsTrue(from.Find("ignoreMissingComponents")) || t.Exists(path.Join(dir, name))
 	}))
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Edit is a change that a kustomization makes to objects that are defined elsewhere: a patch, a
@@ -59,7 +58,7 @@ func (e Edit) SelectsPools() bool {
 		return true
 	case gk.Group != "": // an auxiliary kind, such as MachineHealthCheck, does not describe machines
 		return kinds.IsMachineAPIGroup(gk.Group) && kinds.RoleOf(gk) != kinds.Auxiliary
-	case gk.Kind == manifest.Cluster.Kind: // databases have that kind too
+	case gk.Kind == model.ClusterKind.Kind: // databases have that kind too
 		return strings.Contains(e.Text, "topology")
 	case gk.Kind == "" && poolField.MatchString(e.Text):
 		return true

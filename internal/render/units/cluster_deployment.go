@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
@@ -89,7 +90,7 @@ func isWorthRendering(r *render.Recipe) bool {
 	switch {
 	case r.Graph.Live != nil:
 		return false // a preflight reads neither templates nor their charts
-	case manifest.IsTrue(spec.Find("dryRun")), !spec.Find("config").IsMap():
+	case poolspec.IsTrue(spec.Find("dryRun")), !spec.Find("config").IsMap():
 		return false // nothing is applied, until a later change applies everything
 	}
 	return spec.Find("ipamClaim").Blank() // its provider may set any value

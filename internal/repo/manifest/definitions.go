@@ -11,7 +11,7 @@ import (
 var XRD = model.GroupKind{Group: "apiextensions.crossplane.io", Kind: "CompositeResourceDefinition"}
 
 // DefinesKinds reports whether objects of a kind define other kinds.
-func DefinesKinds(gk model.GroupKind) bool { return gk == CRD || gk == XRD }
+func DefinesKinds(gk model.GroupKind) bool { return gk == model.CRDKind || gk == XRD }
 
 // DefinedGroup returns the API group of the kinds that a CRD or XRD defines.
 func DefinedGroup(definition *model.Object) string {

@@ -30,18 +30,14 @@ var (
 	Secret            = model.GroupKind{Kind: "Secret"}
 	Namespace         = model.GroupKind{Kind: "Namespace"}
 	Project           = model.GroupKind{Group: wellknown.OpenShiftProjectGroup, Kind: "Project"}
-	CRD               = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
-	Cluster           = model.ClusterKind
-	ClusterClass      = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
 	HostedCluster     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
-	NodePool          = model.NodePoolKind
 )
 
 // Release is the synthetic kind of a Helm release that the setting "releases" declares. No file has
 // one.
 var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
 
-// ApprovalLabel marks the ConfigMaps that `approve` writes.
+// ApprovalLabel marks the ConfigMaps that `approve` writes. Its value is the version of the format.
 const ApprovalLabel = "rollout-pin.dev/approval"
 
 // IsApproval reports whether an object has the label of approvals. Whatever leaves approvals out of a
@@ -139,7 +135,7 @@ func ContentOf(gk model.GroupKind) Content {
 		return Definitions | Machines
 	case gk == ConfigMap, gk == Secret, kinds.MakesSecret(gk):
 		return ConfigMapsAndSecrets
-	case gk == Cluster:
+	case gk == model.ClusterKind:
 		return Clusters
 	case kinds.DescribesMachines(gk), kinds.RoleOf(gk) == kinds.Product:
 		return Machines
@@ -167,7 +163,7 @@ func ContentMentionedIn(text string) Content {
 	if kinds.MentionsMachineAPI(text) {
 		c |= Clusters
 		names := kindField.FindAllStringSubmatch(text, -1)
-		if len(names) == 0 || slices.ContainsFunc(names, func(m []string) bool { return m[1] != Cluster.Kind }) {
+		if len(names) == 0 || slices.ContainsFunc(names, func(m []string) bool { return m[1] != model.ClusterKind.Kind }) {
 			c |= Machines
 		}
 	}

@@ -27,7 +27,7 @@ func References(o *model.Object) []model.Reference {
 	if class := model.ClassOf(o); class.Name != "" {
 		out = append(out, class)
 	}
-	if o.GroupKind() == NodePool {
+	if o.GroupKind() == model.NodePoolKind {
 		out = appendReference(out, HostedCluster, o.Namespace, o.Find("spec", "clusterName"))
 	}
 	return out

@@ -13,7 +13,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -43,7 +42,7 @@ func Equal(a, b *model.Object) bool {
 	return a.Value == b.Value || Canonical(a.Value) == Canonical(b.Value)
 }
 
-// Hash returns a digest of texts in order.
+// Hash returns a digest of texts in order. Approvals store it, so its formula cannot change.
 func Hash(parts ...string) string {
 	all := make([]byte, 0, 1024)
 	for _, part := range parts {
@@ -52,9 +51,6 @@ func Hash(parts ...string) string {
 	sum := sha256.Sum256(all)
 	return string(hex.AppendEncode(all[:0], sum[:]))
 }
-
-// IsTrue reports whether v is the boolean true.
-func IsTrue(v model.Value) bool { return poolspec.IsTrue(v) }
 
 // StringItems returns the items of a list of strings.
 func StringItems(v model.Value) []string { return lists.Map(v.Items(), model.Value.Text) }

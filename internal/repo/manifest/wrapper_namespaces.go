@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -70,7 +71,7 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 // namespacesOfPolicy reads a Policy or ConfigurationPolicy of Open Cluster Management.
 func namespacesOfPolicy(policy *model.Object) wrappedNamespaces {
 	var found wrappedNamespaces
-	if IsTrue(policy.Find("spec", "disabled")) {
+	if poolspec.IsTrue(policy.Find("spec", "disabled")) {
 		return found
 	}
 	for _, spec := range configurationPolicySpecs(policy) {
@@ -146,7 +147,7 @@ func mayPrune(o *model.Object) bool {
 	case wellknown.OCMWorkGroup:
 		return cmp.Or(spec.Find("manifestWorkTemplate"), spec).Find("deleteOption", "propagationPolicy").Text() != "Orphan"
 	case ArtifactGenerator.Group:
-		return IsTrue(spec.Find("managedNamespaces", "prune"))
+		return poolspec.IsTrue(spec.Find("managedNamespaces", "prune"))
 	case wellknown.HiveGroup:
 		return spec.Find("resourceApplyMode").Text() == "Sync"
 	}

@@ -53,7 +53,7 @@ func checkApprovalsOnDisk(names []string) error {
 		if err != nil {
 			return err
 		}
-		if !approval.IsFileName(name) && !bytes.Contains(text, []byte(approval.Label)) {
+		if !approval.IsFileName(name) && !bytes.Contains(text, []byte(manifest.ApprovalLabel)) {
 			continue
 		}
 		if err := approval.CheckFile(name, text, approvalParser()); err != nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -83,7 +82,7 @@ func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 		return coverage.Missed(nothingSelectedNote)
 	case slices.ContainsFunc(selected, IsMachinePoolKind):
 		return coverage.Result{Examined: wholeChange} // The MachinePool rules check these without giving a verdict.
-	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
+	case slices.Contains(selected, model.ClusterClassKind), slices.ContainsFunc(selected, kinds.IsTemplate):
 		return req.templateCoverage(change)
 	}
 	return coverage.Result{}
@@ -95,11 +94,11 @@ func (req *Request) templateCoverage(change *pipeline.Change) coverage.Result {
 	var used, unused []string
 	for _, scope := range change.Scopes {
 		parts := lists.FlatMap(lists.Filter(cmp.Or(scope.Base, scope.Desired).All(), func(o *model.Object) bool {
-			return o.GroupKind() != manifest.ClusterClass && o.Kind != "MachineSet" && !inventory.Generated(o) && req.Selects(o)
+			return o.GroupKind() != model.ClusterClassKind && o.Kind != "MachineSet" && !inventory.Generated(o) && req.Selects(o)
 		}), kinds.Parts)
 		for _, o := range scope.Desired.All() {
 			switch {
-			case o.GroupKind() != manifest.ClusterClass && !kinds.IsTemplate(o.GroupKind()), !scope.Reports(o), !req.Selects(o):
+			case o.GroupKind() != model.ClusterClassKind && !kinds.IsTemplate(o.GroupKind()), !scope.Reports(o), !req.Selects(o):
 			case slices.ContainsFunc(parts, func(p kinds.Part) bool { return p.Reference == o.Reference() }):
 				used = append(used, o.Name)
 			default:

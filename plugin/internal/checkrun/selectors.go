@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -80,15 +80,15 @@ func generatedByHyperShift(known []*model.Object) func(*model.Object) bool {
 	for _, o := range known {
 		switch o.GroupKind() {
 		case manifest.HostedCluster:
-			isControlPlaneNamespace[nodepool.ControlPlaneNamespace(o.Namespace, o.Name)] = true
-		case manifest.NodePool:
+			isControlPlaneNamespace[hosted.ControlPlaneNamespace(o.Namespace, o.Name)] = true
+		case model.NodePoolKind:
 			isControlPlaneNamespace[live.ControlPlaneNamespace(o)] = true
 		}
 	}
 
 	return func(o *model.Object) bool {
 		switch gk := o.GroupKind(); {
-		case gk == manifest.HostedCluster, gk == manifest.NodePool:
+		case gk == manifest.HostedCluster, gk == model.NodePoolKind:
 			return false
 		case manifest.IsNamespace(gk):
 			return isControlPlaneNamespace[o.Name]

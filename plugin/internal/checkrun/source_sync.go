@@ -100,7 +100,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 // hasPoolDependencies reports whether a sync applies objects that pools depend on, such as
 // ClusterClasses. Another sync may apply the pools.
 func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
-	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
+	hasNodePools := s.Base != nil && len(s.Base.List(model.NodePoolKind, "")) > 0
 	return slices.ContainsFunc(s.Desired.All(), func(o *model.Object) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
 			return s.Used(o) // whether a pool may refer to it, as a NodePool does in spec.config

@@ -31,11 +31,10 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 		}
 
 		placeholders = append(placeholders, placeholderPool(cluster, controlPlaneKind(s, cluster), topology.Find("controlPlane"), ""))
-		for _, entry := range topology.Find("workers", "machineDeployments").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, model.MachineDeploymentKind, entry, wellknown.TopologyDeploymentNameLabel))
-		}
-		for _, entry := range topology.Find("workers", "machinePools").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, model.MachinePoolKind, entry, wellknown.TopologyPoolNameLabel))
+		for _, workers := range model.WorkerLists {
+			for _, entry := range topology.Find("workers", workers.Field).Items() {
+				placeholders = append(placeholders, placeholderPool(cluster, workers.Kind, entry, workers.NameLabel))
+			}
 		}
 	}
 	if len(placeholders) == 0 {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
@@ -29,7 +30,7 @@ type shardFilter struct {
 func newShardFilter(shard explain.Shard, hostedClusters []*model.Object) *shardFilter {
 	filter := &shardFilter{Shard: shard, controlPlaneNamespaces: map[string]bool{}}
 	for _, o := range hostedClusters {
-		filter.controlPlaneNamespaces[nodepool.ControlPlaneNamespace(o.Namespace, o.Name)] = true
+		filter.controlPlaneNamespaces[hosted.ControlPlaneNamespace(o.Namespace, o.Name)] = true
 	}
 	return filter
 }
@@ -48,7 +49,7 @@ func (p *shardFilter) includesCluster(namespace, cluster string) bool {
 	case p.isMissingCluster(namespace, cluster):
 		return p.Index == firstShard
 	}
-	return p.ownsKey(nodepool.ControlPlaneNamespace(namespace, cluster))
+	return p.ownsKey(hosted.ControlPlaneNamespace(namespace, cluster))
 }
 
 // firstShard is the lowest Index. The highest is Of, the number of shards.

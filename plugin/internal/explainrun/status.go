@@ -2,7 +2,6 @@ package explainrun
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
@@ -10,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 )
 
@@ -18,26 +18,15 @@ import (
 func NodePoolStatus(p *nodepool.Pool) pool.Status {
 	s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
 	s.Rollout = nodePoolRollout(p)
-	s.Due = earliest(s.Due, p.Timer().Due())
+	s.Due = timestamps.Earliest(s.Due, p.Timer().Due())
 	return s
 }
 
 func clusterPoolStatus(p *pools.Pool) pool.Status {
 	s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 	s.Rollout = clusterPoolRollout(p)
-	s.Due = earliest(s.Due, p.Timer().Due())
+	s.Due = timestamps.Earliest(s.Due, p.Timer().Due())
 	return s
-}
-
-// earliest returns the earlier time. The zero time means never.
-func earliest(a, b time.Time) time.Time {
-	if a.IsZero() {
-		return b
-	}
-	if !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
 }
 
 func nodePoolRollout(p *nodepool.Pool) pool.Rollout {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -243,7 +244,7 @@ func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
 	// Some clusters alone cannot show whether a suppression is unused, so plan a full evaluation.
 	mayHaveGlobalFindings := len(evaluated.globalFindings)+len(t.globalFindings)+t.suppressionCount > 0
 	if t.publishesGlobalFindings && mayHaveGlobalFindings {
-		t.nextFullEvaluation = earliest(t.nextFullEvaluation, t.req.Now.Add(globalFindingsDelay))
+		t.nextFullEvaluation = timestamps.Earliest(t.nextFullEvaluation, t.req.Now.Add(globalFindingsDelay))
 	}
 	return nil
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -158,8 +159,8 @@ func (d dump) holdsUntilDue(t *testing.T, now time.Time, random *rand.Rand) (nex
 	seen := map[time.Time][]poolRecord{}
 	share := random.Float64()
 	for i, r := range d.at(now) {
-		next = earliest(next, r.Due)
-		end := earliest(r.Due, now.AddDate(10, 0, 0))
+		next = timestamps.Earliest(next, r.Due)
+		end := timestamps.Earliest(r.Due, now.AddDate(10, 0, 0))
 		require.True(t, end.After(now), "%s: %s is due at once", d.name, r.ID)
 		between := now.Add(time.Duration(share * share * float64(end.Sub(now))))
 		for _, then := range []time.Time{end.Add(-time.Nanosecond), between} {

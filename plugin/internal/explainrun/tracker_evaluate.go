@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -74,7 +75,7 @@ func (t *tracker) summarize(explained explanation, diagnosticReads *causeReader,
 		p.requested = diagnosticReads.neededByPool[pool] // If one of these changes, the pool is evaluated again.
 		if diagnosticReads.shouldRetryFor(pool) {
 			// A failed read starts no watch, so no event would cause another evaluation.
-			p.Due = earliest(p.Due, t.req.Now.Add(clock.Refresh))
+			p.Due = timestamps.Earliest(p.Due, t.req.Now.Add(clock.Refresh))
 		}
 		result.pools = append(result.pools, p)
 	}

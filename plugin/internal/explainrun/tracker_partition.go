@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
@@ -56,7 +57,7 @@ func (p *clusterPartition) keyOf(o *model.Object) clusterKey {
 	case kind == model.NodePoolKind:
 		return clusterKey{namespace: live.ControlPlaneNamespace(o)}
 	case kind == nodepool.HostedClusterKind:
-		return clusterKey{namespace: nodepool.ControlPlaneNamespace(o.Namespace, o.Name)}
+		return clusterKey{namespace: hosted.ControlPlaneNamespace(o.Namespace, o.Name)}
 	case p.known[keyIfControlPlaneNamespace]:
 		return keyIfControlPlaneNamespace
 	case kind == nodepool.SecretKind, strings.HasSuffix(kind.Kind, "Template"):

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 )
 
@@ -101,7 +100,7 @@ func (w *revisionWaiter) await(ctx context.Context, ref model.Reference) error {
 	}
 
 	advice := "check its Ready condition"
-	if manifest.IsTrue(kustomization.Get("spec", "wait")) {
+	if poolspec.IsTrue(kustomization.Get("spec", "wait")) {
 		advice += ", and if it waits for the Kustomization that this preflight checks, remove its spec.wait (unless another Kustomization relies on that) or shorten its spec.timeout"
 	}
 	return fmt.Errorf("%s must apply revision %s first; %s", describeRef(ref), w.revision, advice)

@@ -48,7 +48,7 @@ func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 	var out []model.Reference
 	for _, o := range desired.All() {
 		refs := manifest.References(o)
-		if cluster, ok := live.Get(manifest.Cluster, o.Namespace, model.Clusters{}.Of(o)); ok {
+		if cluster, ok := live.Get(model.ClusterKind, o.Namespace, model.Clusters{}.Of(o)); ok {
 			refs = append(refs, manifest.References(cluster)...)
 		}
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -65,7 +66,7 @@ func (n *listNeeds) add(o *model.Object) {
 func (n *listNeeds) addHostedCluster(namespace, cluster string) {
 	n.hasNodePools = true
 	n.hostedNamespaces = append(n.hostedNamespaces, namespace)
-	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, nodepool.ControlPlaneNamespace(namespace, cluster))
+	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, hosted.ControlPlaneNamespace(namespace, cluster))
 }
 
 // addUsers adds the needs of the listed objects that use a manifest, and reports whether there is more to list.
@@ -75,8 +76,8 @@ func (n *listNeeds) addUsers(desired, listed *model.Snapshot) (needsMore bool) {
 		return desired.Find(ref) != nil
 	}
 	usesManifest := func(class *model.Object) bool { return slices.ContainsFunc(manifest.References(class), isDesired) }
-	hasAllClusters := listed.Complete(manifest.Cluster, "")
-	if !n.hasClusterClass && !hasAllClusters && slices.ContainsFunc(listed.List(manifest.ClusterClass, ""), usesManifest) {
+	hasAllClusters := listed.Complete(model.ClusterKind, "")
+	if !n.hasClusterClass && !hasAllClusters && slices.ContainsFunc(listed.List(model.ClusterClassKind, ""), usesManifest) {
 		n.hasClusterClass, needsMore = true, true
 	}
 

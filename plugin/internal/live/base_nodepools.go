@@ -63,7 +63,7 @@ func namespacesWithSSHKey(desired, base *model.Snapshot) []string {
 	var namespaces []string
 	for _, hc := range slices.Concat(base.List(nodepool.HostedClusterKind, ""), desired.List(nodepool.HostedClusterKind, "")) {
 		if _, found := desired.Get(nodepool.SecretKind, hc.Namespace, hc.Follow("spec.sshKey.name").Text()); found {
-			namespaces = append(namespaces, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name))
+			namespaces = append(namespaces, hosted.ControlPlaneNamespace(hc.Namespace, hc.Name))
 		}
 	}
 	return lists.SortedUnique(namespaces)

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -32,7 +31,7 @@ func Prunable(ctx context.Context, cluster *source.Cluster) ([]*model.Object, er
 	var wanted []source.Listing
 	seen := map[string]bool{}
 	for _, r := range source.CheckResources() {
-		prunable := r.Name == "*" || r.GroupKind() == manifest.ClusterClass || kinds.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
+		prunable := r.Name == "*" || r.GroupKind() == model.ClusterClassKind || kinds.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
 		if r.List && prunable && !seen[r.String()] {
 			seen[r.String()] = true
 			r.Metadata, r.Primary, r.Optional = true, true, true

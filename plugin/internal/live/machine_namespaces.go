@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -57,7 +58,7 @@ func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) 
 
 // ControlPlaneNamespace returns the namespace of a NodePool's hosted control plane.
 func ControlPlaneNamespace(nodePool *model.Object) string {
-	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
+	return hosted.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
 }
 
 // clusterNamespaces returns the namespaces of Clusters, optionally with those that HyperShift created.

@@ -1,6 +1,8 @@
 package trial
 
 import (
+	"slices"
+
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
@@ -76,12 +78,7 @@ func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
 }
 
 func (r *Run) hasFailure(f Failure) bool {
-	for _, other := range r.Failures() {
-		if other.At == f.At && other.Cause == f.Cause {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Failures(), func(other Failure) bool { return other.At == f.At && other.Cause == f.Cause })
 }
 
 // DependsOnlyOn reports whether the failing declaration read some of these inputs, and nothing else.

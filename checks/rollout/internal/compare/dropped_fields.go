@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -42,7 +43,7 @@ var (
 	retryJoinField = droppedField{
 		paths:       []string{"useExperimentalRetryJoin"},
 		ignoredFrom: firstWithV1Beta2,
-		equal:       func(a, b model.Value) bool { return manifest.IsTrue(a) == manifest.IsTrue(b) },
+		equal:       func(a, b model.Value) bool { return poolspec.IsTrue(a) == poolspec.IsTrue(b) },
 	}
 	timeoutField = droppedField{
 		paths: []string{
@@ -67,7 +68,7 @@ var (
 		{
 			paths: []string{"clusterConfiguration.featureGates.ControlPlaneKubeletLocalMode"}, onlyKind: "KubeadmControlPlane",
 			ignoredFrom: version.ParseOrZero("v1.12.0"), isInV1Beta2: true,
-			equal: func(a, b model.Value) bool { return manifest.IsTrue(a) == manifest.IsTrue(b) },
+			equal: func(a, b model.Value) bool { return poolspec.IsTrue(a) == poolspec.IsTrue(b) },
 		},
 		{
 			paths: []string{"initConfiguration"}, onlyKind: "KubeadmControlPlane",

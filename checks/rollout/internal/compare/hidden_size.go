@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -18,7 +19,7 @@ const placeholderSize = int64(3)
 // machine's template.
 func fillHiddenSizes(o *model.Object, data engine.Object) error {
 	for _, path := range poolspec.SizePaths {
-		if !poolspec.Encrypted(o.Find(path...).Text()) {
+		if !mask.IsEncrypted(o.Find(path...).Text()) {
 			continue
 		}
 		if err := unstructured.SetNestedField(data, placeholderSize, path...); err != nil {

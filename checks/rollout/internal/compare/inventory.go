@@ -7,9 +7,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Member is a pool (a control plane or worker pool) in the inventory of a snapshot.
@@ -132,7 +132,7 @@ func (p *pool) hasMetadataPatch(class *model.Object, kinds []string) bool {
 	}
 	return slices.ContainsFunc(model.ValuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}), func(d model.Value) bool {
 		match := d.Find("selector", "matchResources")
-		selectsPool := p.isControlPlaneEntry() && manifest.IsTrue(match.Find("controlPlane")) ||
+		selectsPool := p.isControlPlaneEntry() && poolspec.IsTrue(match.Find("controlPlane")) ||
 			slices.ContainsFunc(match.Find("machineDeploymentClass", "names").Items(), isOwnClass)
 		return selectsPool && slices.Contains(kinds, d.Find("selector", "kind").Text()) && slices.ContainsFunc(d.Find("jsonPatches").Items(), writesMetadata)
 	})

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // explainFailure blames one of the overdue steps, which are sorted in the order of a machine's life,
@@ -68,7 +69,7 @@ func countSimilar(first steps.Unmet, overdue steps.UnmetList) (since time.Time, 
 	for _, unmet := range overdue {
 		if first.IsSimilar(unmet) {
 			seen[unmet.Object] = true
-			since = tree.Earliest(since, unmet.Since)
+			since = timestamps.Earliest(since, unmet.Since)
 		}
 	}
 	return since, len(seen)

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // Reasons that a diagnosis gives for a pool that is not failing: it is progressing, or its health is
@@ -102,7 +103,7 @@ func healthySince(pool *tree.Object) time.Time {
 			conditions.Summary,               // sums up the pool's other conditions
 			conditions.MachineSummary,        // sums up those of its Machines
 			conditions.RolloutProgress:       // a rollout, scaling or deletion runs
-			last = tree.Latest(last, c.Changed)
+			last = timestamps.Latest(last, c.Changed)
 		default:
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // A controller's upgrade may explain a rollout that began in this window around the upgrade's end.
@@ -35,10 +36,10 @@ func explainProgress(analysis Analysis) Diagnosis {
 		diagnosis.Chain = []chain.Link{{Object: analysis.Tree.Pool.Object, Reason: SpecChanged, Message: strings.Join(analysis.Edits, "; ")}}
 	case unseen:
 		diagnosis.Chain = []chain.Link{edit}
-		diagnosis.Since = tree.Earliest(diagnosis.Since, edit.Since)
+		diagnosis.Since = timestamps.Earliest(diagnosis.Since, edit.Since)
 	case providerFails:
 		diagnosis.Chain = providerError.Chain()
-		diagnosis.Since = tree.Earliest(diagnosis.Since, providerError.Since)
+		diagnosis.Since = timestamps.Earliest(diagnosis.Since, providerError.Since)
 	case invisibleInCounters && len(running) > 0:
 		diagnosis.Chain = running[:1]
 	}
@@ -58,7 +59,7 @@ func explainProgress(analysis Analysis) Diagnosis {
 func workStart(analysis Analysis, running []chain.Link) time.Time {
 	var start time.Time
 	for _, link := range running {
-		start = tree.Earliest(start, link.Since)
+		start = timestamps.Earliest(start, link.Since)
 	}
 	if !start.IsZero() {
 		return start
@@ -67,13 +68,13 @@ func workStart(analysis Analysis, running []chain.Link) time.Time {
 	for _, m := range analysis.Tree.Machines {
 		switch {
 		case m.Deleting:
-			start = tree.Earliest(start, m.DeletedAt)
+			start = timestamps.Earliest(start, m.DeletedAt)
 		case !m.HasJoined(), analysis.Tree.IsRollingOut() && m.UpToDate:
-			start = tree.Earliest(start, m.CreatedAt)
+			start = timestamps.Earliest(start, m.CreatedAt)
 		}
 	}
 	if c := analysis.Tree.ReadinessCondition(); c.False() {
-		start = tree.Earliest(start, c.Changed)
+		start = timestamps.Earliest(start, c.Changed)
 	}
 	return start
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // maxDepth ends a cycle of owner references.
@@ -108,7 +109,7 @@ func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 	}
 	if !found {
 		// An Event from before the object's last change is probably resolved.
-		return r.LatestWarning(o, tree.Latest(start, tree.LastActivity(o)))
+		return r.LatestWarning(o, timestamps.Latest(start, tree.LastActivity(o)))
 	}
 
 	// The condition of a BareMetalHost can date from an earlier state, so add the present state.

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // Evidence is one abnormal thing that an object reports: a condition, a failure field or an Event. Its
@@ -108,7 +109,7 @@ func eventLink(o *model.Object, event tree.Event) Link {
 }
 
 // Time is when an Event was last seen, or a condition changed. It is zero if that is not recorded.
-func (e Evidence) Time() time.Time { return tree.Latest(e.Since, e.LastSeen) }
+func (e Evidence) Time() time.Time { return timestamps.Latest(e.Since, e.LastSeen) }
 
 // CompareEvidence sorts the most significant evidence first, and then the newest.
 func CompareEvidence(a, b Evidence) int {

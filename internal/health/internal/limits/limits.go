@@ -3,8 +3,6 @@
 package limits
 
 import (
-	"fmt"
-	"strings"
 	"time"
 )
 
@@ -34,25 +32,4 @@ func All() []Limit {
 		all[i] = Limit(i)
 	}
 	return all
-}
-
-// Markdown is the table for the manual.
-func Markdown() string {
-	var out strings.Builder
-	out.WriteString("Situation | Limit | Counted from | Reason for the limit\n---|---|---|---\n")
-
-	for _, r := range table {
-		fmt.Fprintf(&out, "%s | %s%s | %s | %s\n", r.situation, inWords(r.duration), r.adjustment, r.start, r.reason)
-	}
-	return out.String()
-}
-
-func inWords(d time.Duration) string {
-	switch {
-	case d == time.Hour:
-		return "1 hour"
-	case d%time.Hour == 0:
-		return fmt.Sprintf("%d hours", d/time.Hour)
-	}
-	return fmt.Sprintf("%d minutes", d/time.Minute)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // blockedScaling observes a pool or MachineSet whose controller says that it cannot add
@@ -57,7 +58,7 @@ func missingTemplate(in *Input) []observation {
 	}
 
 	// The condition keeps its status, so its own time may be months before the edit.
-	c.Changed = tree.Latest(c.Changed, in.Tree.SpecWrittenAt(), pool.Condition("RollingOut").Changed, in.WorkRequestedAt)
+	c.Changed = timestamps.Latest(c.Changed, in.Tree.SpecWrittenAt(), pool.Condition("RollingOut").Changed, in.WorkRequestedAt)
 	unmet := blockerAt(CreateMachine, pool, c)
 	if c.LacksBootstrapTemplate() {
 		unmet.blockedBy = ByBootstrap
@@ -77,7 +78,7 @@ func waitForMembers(in *Input, o *tree.Object, c tree.Condition, earlier UnmetLi
 		Step:        PoolConditions, // The wait concerns the pool as a whole, and no single Machine.
 		Object:      o,
 		Condition:   c,
-		Since:       tree.Latest(c.Changed, tree.LastActivity(in.Tree.Machines...)),
+		Since:       timestamps.Latest(c.Changed, tree.LastActivity(in.Tree.Machines...)),
 		ReportAs:    Blocking,
 		SpecialCase: UnhealthyControlPlane,
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // clusterPrerequisite returns what keeps all machines of a new cluster from starting. Providers create no
@@ -37,7 +38,7 @@ func clusterPrerequisite(in *Input) observation {
 		return observation{}
 	}
 
-	observed := controlPlaneStep(in, tree.Latest(initialized.Changed, in.Tree.ClusterReadyAt()))
+	observed := controlPlaneStep(in, timestamps.Latest(initialized.Changed, in.Tree.ClusterReadyAt()))
 	if len(observed.unmet.Causes) == 0 {
 		observed.unmet.Causes = []chain.Link{chain.ConditionLink(in.Tree.Cluster.Object, initialized)}
 	}
@@ -112,7 +113,7 @@ func controlPlaneStep(in *Input, began time.Time) observation {
 		unmet.Causes = other.Chain
 		unmet.Remedy = strings.Join(other.Advice, "; ")
 		// The limit runs from the start of the wait, but the report dates the problem from the failure.
-		unmet.Since = tree.Latest(other.Since, began)
+		unmet.Since = timestamps.Latest(other.Since, began)
 		return observation{unmet: unmet, limit: afterStart(began, limits.Blocked.Duration())}
 	}
 
@@ -120,7 +121,7 @@ func controlPlaneStep(in *Input, began time.Time) observation {
 	if other.State == OtherProgressing {
 		limit = limits.AdvancingControlPlane
 	}
-	unmet.Since = tree.Latest(began, tree.LastActivity(controlPlane))
+	unmet.Since = timestamps.Latest(began, tree.LastActivity(controlPlane))
 
 	// Every waiting Machine shares this observation, so the causes are searched only once.
 	findCauses := sync.OnceValue(func() []chain.Link { return causesInControlPlane(in, began) })

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // deletionStage is one stage of a Machine's deletion, and how both API versions report it.
@@ -168,18 +169,18 @@ func stageStart(m *tree.Object, current deletionStage) time.Time {
 		start = m.DeletedAt
 	}
 
-	start = tree.Latest(start, m.WatchSawProgressAt, unpausedAt(m))
+	start = timestamps.Latest(start, m.WatchSawProgressAt, unpausedAt(m))
 	for _, s := range deletionStages {
 		if s.v1beta1Type == "" {
 			continue
 		}
-		start = tree.Latest(start, m.Find("status", "deletion", s.startField).Time())
+		start = timestamps.Latest(start, m.Find("status", "deletion", s.startField).Time())
 
 		// A drain rewrites its condition as pods go, so that time is not its start.
 		c := m.Condition(s.v1beta1Type)
 		conditionShowsStart := s == current && s.step != Drain
 		if c.True() || conditionShowsStart {
-			start = tree.Latest(start, c.Changed)
+			start = timestamps.Latest(start, c.Changed)
 		}
 	}
 	return start

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // observeDrain describes the drain of a Machine's Node. Cluster API's message says what
@@ -42,7 +43,7 @@ func drainInSummary(in *Input, unmet Unmet) (observation, bool) {
 
 	unmet.ReportAs = Unhealthy
 	unmet.PoolEffect = ProvesPendingWork
-	times := newStepTimes(tree.Latest(started, unmet.Object.WatchSawProgressAt))
+	times := newStepTimes(timestamps.Latest(started, unmet.Object.WatchSawProgressAt))
 	observed := observation{unmet: unmet, limit: limitWithTimeout(times, in.Tree.MachineSpec())}
 	drain := applyLimit(in, observed)
 	return observed, drain.IsOverdue() || drain.AwaitsTimeout()
@@ -62,7 +63,7 @@ func limitWithTimeout(times stepTimes, machineSpec model.Value) timeLimit {
 		}
 
 		// Progress restarts this plugin's limit, but not Cluster API's timeout.
-		started := tree.Earliest(measured.since, conditions.ParseDrainMessage(unmet.Condition.Message).Started)
+		started := timestamps.Earliest(measured.since, conditions.ParseDrainMessage(unmet.Condition.Message).Started)
 		measured.timeoutAt = started.Add(timeoutOf(machineSpec, unmet.Step))
 		return measured
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // errorExcuse says whether an update of the control plane explains a provider's error:
@@ -66,7 +67,7 @@ func excuseByUpdate(in *Input, update tree.Condition, limit time.Duration) error
 
 	if conditions.IsAbnormal(update) {
 		// An upgrade by several minor versions renews the condition, so it began with the edit.
-		began := tree.Earliest(update.Changed, controlPlane.EditedAt())
+		began := timestamps.Earliest(update.Changed, controlPlane.EditedAt())
 		wasOverdueBefore := began.Sub(failsSince) >= in.Clock.EffectiveLimit(limits.InfrastructureFault.Duration())
 		if wasOverdueBefore {
 			return notExcused
@@ -140,7 +141,7 @@ func firstProviderError(in *Input) (since time.Time, found bool) {
 	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			if isProviderError(in, o, c) && !isLeftoverError(in, c) {
-				since, found = tree.Earliest(since, c.Changed), true
+				since, found = timestamps.Earliest(since, c.Changed), true
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // ignitionStep returns an unmet step if a HyperShift NodePool's instances have booted, but have not
@@ -33,7 +34,7 @@ func ignitionStep(in *Input, earlier UnmetList) []observation {
 	}
 
 	c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-	unmet := Unmet{Step: FetchIgnition, Object: in.Tree.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), ReportAs: DedicatedFinding}
+	unmet := Unmet{Step: FetchIgnition, Object: in.Tree.Pool, Condition: c, Since: timestamps.Latest(c.Changed, booted), ReportAs: DedicatedFinding}
 	return []observation{{unmet: unmet, limit: after(limits.Ignition.Duration())}}
 }
 
@@ -46,7 +47,7 @@ func oldestBootWithoutNode(in *Input) (started time.Time, awaitsNode bool) {
 			return time.Time{}, false
 		}
 		// An empty pool does not reach the ignition server either. These conditions change when it gets a machine.
-		started = tree.Latest(in.Tree.Pool.Condition("Ready").Changed, in.Tree.Pool.Condition("AllMachinesReady").Changed)
+		started = timestamps.Latest(in.Tree.Pool.Condition("Ready").Changed, in.Tree.Pool.Condition("AllMachinesReady").Changed)
 		return started, !poolReportsNodes(in)
 	}
 
@@ -58,7 +59,7 @@ func oldestBootWithoutNode(in *Input) (started time.Time, awaitsNode bool) {
 		}
 
 		awaitsNode = true
-		started = tree.Earliest(started, bootTime(m))
+		started = timestamps.Earliest(started, bootTime(m))
 	}
 	return started, awaitsNode
 }
@@ -71,7 +72,7 @@ func bootTime(m *tree.Object) time.Time {
 	}
 
 	reportingDelay := provider.BootLead(m.Find("spec", "infrastructureRef", "kind").Text())
-	return tree.Latest(m.CreatedAt, reported.Add(-reportingDelay))
+	return timestamps.Latest(m.CreatedAt, reported.Add(-reportingDelay))
 }
 
 // poolReportsMissingInstance reports whether the message or reason of AllMachinesReady shows a machine

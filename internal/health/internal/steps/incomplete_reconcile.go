@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // incompleteReconcile finds an error of HyperShift's operator that sets no condition to False. The
@@ -30,7 +31,7 @@ func incompleteReconcile(in *Input) []observation {
 	unmet.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: end.message, Value: in.Tree.Pool.Get("status", "conditions")}
 
 	reader := in.ChainReader()
-	if event, found := reader.LatestWarning(in.Tree.Pool, tree.Latest(end.since, reader.EventRetentionStart())); found {
+	if event, found := reader.LatestWarning(in.Tree.Pool, timestamps.Latest(end.since, reader.EventRetentionStart())); found {
 		return []observation{withReconcileError(in, unmet, event)}
 	}
 	if end.since.IsZero() || in.AwaitedControllerAction != nil {
@@ -45,7 +46,7 @@ func incompleteReconcile(in *Input) []observation {
 // where the operator may be waiting for the control plane.
 func withReconcileError(in *Input, unmet Unmet, event chain.Link) observation {
 	unmet.Causes = []chain.Link{event}
-	unmet.Since = tree.Latest(unmet.Since, event.Since)
+	unmet.Since = timestamps.Latest(unmet.Since, event.Since)
 	if in.Tree.DuringClusterStartup(unmet.Since) {
 		return observation{unmet: unmet, limit: after(limits.SilentOperator.Duration())}
 	}
@@ -75,7 +76,7 @@ func findEarlyEnd(in *Input) (earlyEnd, bool) {
 			firstAbsent = cmp.Or(firstAbsent, typ)
 		} else if isForOldGeneration(in, c) {
 			message := "the HyperShift operator does not finish reconciling the NodePool (condition " + typ + " is out of date)"
-			return earlyEnd{message: message, since: tree.Latest(pool.EditedAt(), pool.WatchSawProgressAt)}, true
+			return earlyEnd{message: message, since: timestamps.Latest(pool.EditedAt(), pool.WatchSawProgressAt)}, true
 		}
 	}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // abnormalConditionStep returns one unmet step for a Machine that has a healthy Node, but other abnormal
@@ -64,7 +65,7 @@ func mostInformativeStep(found []observation) observation {
 }
 
 func machineConditionStep(m *tree.Object, c tree.Condition) Unmet {
-	unmet := Unmet{Step: MachineConditions, Object: m, Condition: c, ReportAs: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
+	unmet := Unmet{Step: MachineConditions, Object: m, Condition: c, ReportAs: Unhealthy, Since: timestamps.Latest(c.Changed, m.CreatedAt)}
 
 	// A control plane's preflight checks cover all members, so an unhealthy one always blocks it.
 	if c.Role() == conditions.ControlPlanePreflight {

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // HidesVersion reports whether a MachinePool asks for a version, and nothing shows which one its machines run.
@@ -44,7 +45,7 @@ func poolBootstrapData(in *Input, earlier UnmetList) []observation {
 	// The wait begins once the pool exists and its cluster is ready. The conditions of the bootstrap config,
 	// and of the objects below it, show whether it has since advanced or failed.
 	bootstrapConfig := in.Tree.Pool.BootstrapConfig
-	times := newStepTimes(tree.Latest(in.Tree.Pool.CreatedAt, in.Tree.ClusterReadyAt()))
+	times := newStepTimes(timestamps.Latest(in.Tree.Pool.CreatedAt, in.Tree.ClusterReadyAt()))
 	times.observeSubtree(bootstrapConfig)
 	limitWithoutProgress, limitWhileFailing := limits.PoolMachines.Duration(), limits.InfrastructureFault
 
@@ -78,7 +79,7 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) []observation {
 		return nil // the pool may have been scaled a moment ago
 	}
 
-	since := tree.Latest(requested, tree.LastActivity(in.Tree.PoolLevelObjects...))
+	since := timestamps.Latest(requested, tree.LastActivity(in.Tree.PoolLevelObjects...))
 	unmet := Unmet{
 		Step:        JoinNode,
 		Object:      in.Tree.Pool,

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // stoppedReconcile chooses the time limit for a failed condition at which HyperShift's operator stops
@@ -99,7 +100,7 @@ func firstRetry(in *Input, c tree.Condition) time.Time {
 		case c.Changed.Sub(event.LastSeen) > longestBackoff:
 			// That failure has ended.
 		case c.Message != "" && strings.Contains(conditions.MaskMessage(event.Message), c.Message):
-			first = tree.Earliest(first, event.FirstSeen)
+			first = timestamps.Earliest(first, event.FirstSeen)
 		}
 	}
 	return first
@@ -111,7 +112,7 @@ func noCompleteReconcileSince(in *Input) time.Time {
 	for _, c := range in.Tree.Pool.Conditions() {
 		isUpdating := conditions.TracksRolloutOrScaling(c) && c.True() // such as UpdatingConfig
 		if isUpdating {
-			updatingSince = tree.Latest(updatingSince, c.Changed)
+			updatingSince = timestamps.Latest(updatingSince, c.Changed)
 		}
 
 		// A complete reconcile would have written this condition for the current spec.
@@ -123,8 +124,8 @@ func noCompleteReconcileSince(in *Input) time.Time {
 	// A complete reconcile would also have created the token Secret of an update.
 	payload := in.Tree.Pool.Condition("ValidGeneratedPayload")
 	if payload.Reason == "NotFound" && !updatingSince.IsZero() { // The token is missing.
-		updatingWithoutTokenSince := tree.Latest(updatingSince, payload.Changed)
-		since = tree.Earliest(since, updatingWithoutTokenSince)
+		updatingWithoutTokenSince := timestamps.Latest(updatingSince, payload.Changed)
+		since = timestamps.Earliest(since, updatingWithoutTokenSince)
 	}
 	return since
 }

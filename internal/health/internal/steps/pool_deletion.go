@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // poolDeletion returns, as unmet steps, the pauses or the finalizer that have blocked a pool's deletion
@@ -23,14 +24,14 @@ func poolDeletion(in *Input, machineSteps UnmetList) []observation {
 	}
 
 	// The time limit restarts with each sign of progress, such as another Machine that begins to delete.
-	since := tree.Latest(in.Tree.Pool.WatchSawProgressAt, in.Tree.Pool.DeletedAt)
+	since := timestamps.Latest(in.Tree.Pool.WatchSawProgressAt, in.Tree.Pool.DeletedAt)
 	limit := limits.Finalizers
 	if !in.Tree.Pool.Deleting { // only its Cluster or HostedCluster is
 		since = in.Tree.ParentCluster.DeletedAt
 		limit = limits.ClusterDeletion
 	}
 	for _, m := range in.Tree.Machines {
-		since = tree.Latest(since, m.DeletedAt)
+		since = timestamps.Latest(since, m.DeletedAt)
 	}
 	if !in.isOverdue(since, limit) {
 		return nil

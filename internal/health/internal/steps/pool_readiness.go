@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // observeReadiness chooses the time limit for a condition that says that the pool or its machines are
@@ -72,18 +73,18 @@ func readinessStart(in *Input, unmet Unmet) time.Time {
 	start := unmet.Since
 	// ROSA can refuse an upgrade with another message at each retry, which renews the condition's time.
 	if unmet.Condition.IsRefusedActivity() {
-		return tree.Earliest(start, conditions.FieldEditedAt(unmet.Object.Object, "spec", "version"))
+		return timestamps.Earliest(start, conditions.FieldEditedAt(unmet.Object.Object, "spec", "version"))
 	}
 
 	// A pool that is still starting had to wait for its cluster.
 	if !conditions.IsFailure(unmet.Condition) && in.Tree.Availability != tree.Available {
-		start = tree.Latest(start, in.Tree.ClusterReadyAt())
+		start = timestamps.Latest(start, in.Tree.ClusterReadyAt())
 	}
 
 	// A hosted control plane that wakes up has not been ready since it was scaled to zero.
 	scalable := in.Tree.IsHostedControlPlane() && poolspec.SizeOf(in.Tree.Pool.Object).Replicas.Exists()
 	if scalable && merelyNotReady(unmet.Condition) {
-		start = tree.Latest(start, in.Tree.Pool.EditedAt())
+		start = timestamps.Latest(start, in.Tree.Pool.EditedAt())
 	}
 	return start
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // observeProvisioning chooses how long a Machine may wait for its bootstrap data, instance or
@@ -46,14 +47,14 @@ func provisioningTimes(in *Input, unmet Unmet) stepTimes {
 	sameType := lists.Filter(m.Conditions(), func(c tree.Condition) bool { return c.Type == unmet.Condition.Type })
 
 	if m.HasJoined() {
-		times := newStepTimes(tree.Latest(m.CreatedAt, unmet.Condition.Changed))
+		times := newStepTimes(timestamps.Latest(m.CreatedAt, unmet.Condition.Changed))
 		times.hasFault = slices.ContainsFunc(sameType, conditions.IsFailure)
 		return times
 	}
 
 	began := lastStepDoneAt(m)
 	if unmet.Step == JoinNode {
-		began = tree.Latest(began, ignitionFetched(in, m)) // a HyperShift node must first download its configuration
+		began = timestamps.Latest(began, ignitionFetched(in, m)) // a HyperShift node must first download its configuration
 	}
 	times := newStepTimes(began)
 	// A machine first waits for the cluster's infrastructure and control plane, so those count as progress.
@@ -76,12 +77,12 @@ func provisioningTimes(in *Input, unmet Unmet) stepTimes {
 
 // lastStepDoneAt is when a machine was created or unpaused, or got its bootstrap data or instance.
 func lastStepDoneAt(m *tree.Object) time.Time {
-	last := tree.Latest(m.CreatedAt, unpausedAt(m))
+	last := timestamps.Latest(m.CreatedAt, unpausedAt(m))
 	for _, c := range m.Conditions() {
 		switch c.Type {
 		case "BootstrapConfigReady", "BootstrapReady", "InfrastructureReady":
 			if c.True() {
-				last = tree.Latest(last, c.Changed)
+				last = timestamps.Latest(last, c.Changed)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // loopInMachineAges detects that a MachineHealthCheck replaces machines in a loop. The sign is a booting
@@ -19,7 +20,7 @@ func loopInMachineAges(in *Input, booting *tree.Object) (loopEvidence, bool) {
 	var newestJoinedCreatedAt time.Time
 	for _, m := range in.Tree.Machines {
 		if m.UpToDate && !isBooting(m) {
-			newestJoinedCreatedAt = tree.Latest(newestJoinedCreatedAt, m.CreatedAt)
+			newestJoinedCreatedAt = timestamps.Latest(newestJoinedCreatedAt, m.CreatedAt)
 		}
 	}
 
@@ -34,7 +35,7 @@ func loopInMachineAges(in *Input, booting *tree.Object) (loopEvidence, bool) {
 	if !noneJoined || in.Tree.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
-	since := tree.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(in), remediationAllowedSince(in, booting))
+	since := timestamps.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(in), remediationAllowedSince(in, booting))
 	if booting.CreatedAt.Sub(since) < in.Clock.EffectiveLimit(limit.Duration()) {
 		return loopEvidence{}, false
 	}
@@ -66,7 +67,7 @@ func mayHaveRemediated(in *Input, booting *tree.Object, waitingSince time.Time) 
 func remediationAllowedSince(in *Input, m *tree.Object) time.Time {
 	var first time.Time
 	for _, check := range in.Tree.HealthChecksOf(m) {
-		first = tree.Earliest(first, check.CreatedAt)
+		first = timestamps.Earliest(first, check.CreatedAt)
 	}
 	return first
 }
@@ -77,7 +78,7 @@ func lacksNodeSince(in *Input, noneJoined bool) time.Time {
 	replaces := in.Tree.IsRollingOut() && in.Tree.Strategy == tree.Replace
 	since := firstAbnormalCondition(in, func(o *tree.Object, c tree.Condition) bool { return showsMissingNode(in, o, c) })
 	if replaces && noneJoined {
-		return tree.Earliest(since, firstAbnormalCondition(in, showsRolloutInProgress), newMachineSetCreatedAt(in))
+		return timestamps.Earliest(since, firstAbnormalCondition(in, showsRolloutInProgress), newMachineSetCreatedAt(in))
 	}
 	return since
 }
@@ -90,8 +91,8 @@ func firstAbnormalCondition(in *Input, matches func(*tree.Object, tree.Condition
 		for _, c := range o.AbnormalConditions() {
 			isAlsoFalseInEmptyPool := c.Type == "ReachedIgnitionEndpoint"
 			if c.HasTime() && !isAlsoFalseInEmptyPool && matches(o, c) {
-				abnormalSince := tree.Latest(c.Changed, o.CreatedAt)
-				first = tree.Earliest(first, abnormalSince)
+				abnormalSince := timestamps.Latest(c.Changed, o.CreatedAt)
+				first = timestamps.Earliest(first, abnormalSince)
 			}
 		}
 	}
@@ -133,13 +134,13 @@ func showsMissingNode(in *Input, o *tree.Object, c tree.Condition) bool {
 // lastResumedAt returns the last event that explains a young machine without a loop: an edit, the end
 // of a pause or of a failed check, a new MachineSet, or a step of the cluster or its control plane.
 func lastResumedAt(in *Input) time.Time {
-	last := tree.Latest(in.Tree.ClusterReadyAt(), in.Tree.ControlPlaneStableAt())
+	last := timestamps.Latest(in.Tree.ClusterReadyAt(), in.Tree.ControlPlaneStableAt())
 	for _, o := range in.Tree.PoolLevelObjects {
-		last = tree.Latest(last, o.CreatedAt, o.EditedAt())
+		last = timestamps.Latest(last, o.CreatedAt, o.EditedAt())
 
 		for _, c := range o.Conditions() {
 			if canBlockNewMachines(c) {
-				last = tree.Latest(last, c.Changed)
+				last = timestamps.Latest(last, c.Changed)
 			}
 		}
 	}

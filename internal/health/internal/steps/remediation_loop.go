@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 const (
@@ -139,7 +140,7 @@ func loopInEvents(in *Input, booting *tree.Object) (loopEvidence, bool) {
 	start := lastResumedAt(in)
 	for _, m := range in.Tree.Machines {
 		if !isBooting(m) {
-			start = tree.Latest(start, m.CreatedAt)
+			start = timestamps.Latest(start, m.CreatedAt)
 		}
 	}
 

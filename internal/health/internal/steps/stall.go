@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // NodesMissing is the reason for instances that have lacked a ready Node for an unknown time.
@@ -30,7 +31,7 @@ func stalledWork(in *Input, earlier UnmetList) []observation {
 		return nil // an earlier step has its own limit
 	}
 	if !in.Tree.NeverAvailable() { // It was once available.
-		since = tree.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
+		since = timestamps.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
 	}
 
 	unmet := Unmet{Step: ReachDesiredReplicas, Object: in.Tree.Pool, Since: since, ReportAs: Stalled}
@@ -91,10 +92,10 @@ func expectsProgress(in *Input, earlier UnmetList) bool {
 // lastProgress is the latest recorded time at which anything happened to the pool.
 func lastProgress(in *Input) time.Time {
 	providerUpdate, _ := updatingState(in.Tree.Infrastructure)
-	last := tree.Latest(tree.LastActivity(in.Tree.PoolLevelObjects...), tree.LastActivity(in.Tree.Machines...))
-	last = tree.Latest(last, in.WorkRequestedAt, in.Tree.ClusterReadyAt(), providerUpdate.Since)
+	last := timestamps.Latest(tree.LastActivity(in.Tree.PoolLevelObjects...), tree.LastActivity(in.Tree.Machines...))
+	last = timestamps.Latest(last, in.WorkRequestedAt, in.Tree.ClusterReadyAt(), providerUpdate.Since)
 	for _, set := range in.Tree.Sets {
-		last = tree.Latest(last, tree.LastActivity(set.Object))
+		last = timestamps.Latest(last, tree.LastActivity(set.Object))
 	}
 	return last
 }
@@ -104,7 +105,7 @@ func firstAbnormal(in *Input) time.Time {
 	var first time.Time
 	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
-			first = tree.Earliest(first, c.Changed)
+			first = timestamps.Earliest(first, c.Changed)
 		}
 	}
 	return first

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // clockSkew is how much earlier than its step a status may be dated, and still belong to it.
@@ -45,28 +46,28 @@ func newStepTimes(start time.Time) stepTimes {
 // observe adds the times of an object, and of the given conditions of it. Each condition is a failure,
 // a wait or a success.
 func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
-	times.startedAt = tree.Latest(times.startedAt, o.DeletedAt)
-	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.WatchSawProgressAt)
+	times.startedAt = timestamps.Latest(times.startedAt, o.DeletedAt)
+	times.lastSuccessAt = timestamps.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.WatchSawProgressAt)
 
 	for _, c := range list {
 		switch {
 		case conditions.IsFailure(c) && !slices.Contains(times.routineReasons, c.Reason):
 			times.hasFault = true
-			times.faultedAt = tree.Earliest(times.faultedAt, c.Changed)
+			times.faultedAt = timestamps.Earliest(times.faultedAt, c.Changed)
 		case conditions.IsAbnormal(c): // abnormal, but only waiting
-			times.lastProgressAt = tree.Latest(times.lastProgressAt, c.Changed)
+			times.lastProgressAt = timestamps.Latest(times.lastProgressAt, c.Changed)
 			if c.Role() == conditions.ProviderDefined {
-				times.oldestWaitAt = tree.Earliest(times.oldestWaitAt, c.Changed)
+				times.oldestWaitAt = timestamps.Earliest(times.oldestWaitAt, c.Changed)
 			}
 		case c.Role() != conditions.Setting: // healthy, and not a mere setting such as Paused
-			times.lastSuccessAt = tree.Latest(times.lastSuccessAt, c.Changed)
+			times.lastSuccessAt = timestamps.Latest(times.lastSuccessAt, c.Changed)
 		}
 	}
 
 	if c, failed := conditions.RetriedError(o.Object); failed && !provider.IsRoutineError(c.Reason) {
 		times.hasFault = true
 	}
-	times.lastProgressAt = tree.Latest(times.lastProgressAt, times.lastSuccessAt)
+	times.lastProgressAt = timestamps.Latest(times.lastProgressAt, times.lastSuccessAt)
 }
 
 func (times *stepTimes) observeSubtree(o *tree.Object) {
@@ -86,7 +87,7 @@ func (times *stepTimes) limit(ifWaiting time.Duration, ifFailing limits.Limit) t
 }
 
 func (times *stepTimes) evaluateFailing(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) timing {
-	if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
+	if since := timestamps.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
 		return timing{state: Overdue, since: since}
 	}
 	if since, overdue := times.oldestWait(clock, limit); overdue {
@@ -116,7 +117,7 @@ func (times *stepTimes) oldestWait(clock limits.Clock, limit time.Duration) (sin
 	if times.oldestWaitAt.IsZero() {
 		return time.Time{}, false
 	}
-	since = tree.Latest(times.startedAt, times.oldestWaitAt)
+	since = timestamps.Latest(times.startedAt, times.oldestWaitAt)
 	return since, clock.IsOverdue(since, limitDespiteRetries(limit))
 }
 

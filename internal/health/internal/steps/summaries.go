@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // poolConditionStep returns the unmet step, if any, behind an abnormal condition of a pool or
@@ -40,7 +41,7 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 		return observation{}, false // RollingOut and the like are a problem only if the whole pool stalls
 	}
 
-	unmet := Unmet{Step: stepOfCondition(in, o, c), Object: o, Condition: c, Since: tree.Latest(c.Changed, o.CreatedAt), ReportAs: Unhealthy}
+	unmet := Unmet{Step: stepOfCondition(in, o, c), Object: o, Condition: c, Since: timestamps.Latest(c.Changed, o.CreatedAt), ReportAs: Unhealthy}
 	switch c.Role() {
 	case conditions.Validation, conditions.ClusterValidation:
 		return observeInvalidSetting(unmet), true
@@ -113,7 +114,7 @@ func observeUnhealthyMembers(in *Input, unmet Unmet, earlier UnmetList) observat
 	unmet.ReportAs = Blocking
 	unmet.SpecialCase = UnhealthyControlPlane // selects the advice
 	unmet.Causes = failedPrerequisiteOf(unmet)
-	unmet.Since = tree.Latest(unmet.Since, tree.LastActivity(in.Tree.Machines...))
+	unmet.Since = timestamps.Latest(unmet.Since, tree.LastActivity(in.Tree.Machines...))
 	return observation{unmet: unmet, limit: after(membersLimit(in, earlier))}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // observeSummary chooses the time limit for a pool's condition that summarizes its machines, such as
@@ -22,7 +23,7 @@ func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 	hasWork := hasPendingWork(in, earlier) // machines have to be created, replaced or removed
 	if hasWork {
 		// It is also progress if a condition of the pool, its infrastructure or a MachineSet became healthy.
-		unmet.Since = tree.Latest(unmet.Since, lastSuccess(in.Tree.PoolLevelObjects))
+		unmet.Since = timestamps.Latest(unmet.Since, lastSuccess(in.Tree.PoolLevelObjects))
 	}
 
 	machinesAreSettled := !hasWork && !isChangingOrUnavailable(in, earlier)
@@ -66,12 +67,12 @@ func isClusterAPIPoolNotReady(in *Input, unmet Unmet) bool {
 
 // summaryStart returns since when a summary condition has been abnormal with no change in the machines.
 func summaryStart(in *Input, changed time.Time) time.Time {
-	start := tree.Latest(changed, tree.LastActivity(in.Tree.Machines...), in.Tree.Pool.WatchSawProgressAt)
+	start := timestamps.Latest(changed, tree.LastActivity(in.Tree.Machines...), in.Tree.Pool.WatchSawProgressAt)
 
 	// A NodePool's summaries stay False from the time it is scaled to zero until it has a node again.
 	mayHaveBeenEmpty := in.Tree.IsNodePool() && !in.Tree.HasAvailableMachines()
 	if ready := in.Tree.ReadinessCondition(); mayHaveBeenEmpty && ready.False() {
-		start = tree.Latest(start, ready.Changed)
+		start = timestamps.Latest(start, ready.Changed)
 	}
 	return start
 }

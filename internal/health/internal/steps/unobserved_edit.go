@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // EditNotObserved is the reason of the link that UnobservedEdit returns.
@@ -31,7 +32,7 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 				Object:  o.Object,
 				Reason:  EditNotObserved,
 				Message: fmt.Sprintf("its controller has not seen the latest edit: the spec is at generation %d, the status at %d", o.Generation(), observed),
-				Since:   tree.Latest(o.LatestEditAt(), o.WatchSawProgressAt),
+				Since:   timestamps.Latest(o.LatestEditAt(), o.WatchSawProgressAt),
 			}, true
 		}
 	}
@@ -53,7 +54,7 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 // unobservedEditStep chooses the limit for an edit that a controller has not observed. If the edit's time is
 // unknown, it is overdue only if the controller is down.
 func unobservedEditStep(in *Input, edit chain.Link, lastActivity time.Time) observation {
-	unmet := Unmet{Step: ObserveEdit, Object: in.Tree.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), ReportAs: Stalled}
+	unmet := Unmet{Step: ObserveEdit, Object: in.Tree.ObjectFor(edit.Object), Since: timestamps.Latest(lastActivity, edit.Since), ReportAs: Stalled}
 	unmet.Condition = tree.Condition{Reason: edit.Reason, Message: edit.Message, Value: edit.Object.Get("status")}
 
 	if !edit.Since.IsZero() {

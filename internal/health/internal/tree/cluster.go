@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // ClusterInfrastructureReference names the Cluster's infrastructure object. It is zero without a Cluster.
@@ -73,7 +74,7 @@ func (t *Tree) ClusterReadyAt() time.Time {
 	for _, c := range t.Cluster.Conditions() {
 		awaited := c.Type == "InfrastructureReady" || c.Type == "ControlPlaneInitialized"
 		if awaited && c.True() {
-			last = Latest(last, c.Changed)
+			last = timestamps.Latest(last, c.Changed)
 		}
 	}
 	return last
@@ -93,7 +94,7 @@ func (t *Tree) ControlPlaneStableAt() time.Time {
 	for _, c := range t.ControlPlane.Conditions() {
 		finishedWork := conditions.TracksRolloutOrScaling(c) && !conditions.IsAbnormal(c) // such as RollingOut=False
 		if finishedWork {
-			last = Latest(last, c.Changed)
+			last = timestamps.Latest(last, c.Changed)
 		}
 	}
 	return last
@@ -108,6 +109,6 @@ func (t *Tree) DuringClusterStartup(moment time.Time) bool {
 		return false
 	}
 
-	began := Latest(cluster.CreatedAt, t.Cluster.Condition("ControlPlaneInitialized").Changed)
+	began := timestamps.Latest(cluster.CreatedAt, t.Cluster.Condition("ControlPlaneInitialized").Changed)
 	return moment.Sub(began) < clusterStartupPeriod
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // EventKind is the kind of core Events. The group events.k8s.io serves the same objects.
@@ -156,8 +157,8 @@ func readEvent(e *model.Object) Event {
 		Count:     max(count, olderCount, seriesCount),
 		Reason:    e.Find("reason").Text(),
 		Message:   cmp.Or(e.Find("message").Text(), e.Find("note").Text()),
-		FirstSeen: Earliest(created, happened, e.Find("firstTimestamp").Time(), e.Find("deprecatedFirstTimestamp").Time()),
-		LastSeen: Latest(created, happened, e.Find("lastTimestamp").Time(), e.Find("deprecatedLastTimestamp").Time(),
+		FirstSeen: timestamps.Earliest(created, happened, e.Find("firstTimestamp").Time(), e.Find("deprecatedFirstTimestamp").Time()),
+		LastSeen: timestamps.Latest(created, happened, e.Find("lastTimestamp").Time(), e.Find("deprecatedLastTimestamp").Time(),
 			e.Find("series", "lastObservedTime").Time()),
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // Condition is one entry of status.conditions.
@@ -121,7 +122,7 @@ func (o *Object) ObservedGeneration() int {
 func (o *Object) EditedAt() time.Time {
 	// Reading managedFields is slow, and few healthy pools need it.
 	o.editedOnce.Do(func() {
-		o.editedAt = Latest(conditions.FieldEditedAt(o.Object, "spec"), conditions.SubresourceWrittenAt(o.Object, "scale"))
+		o.editedAt = timestamps.Latest(conditions.FieldEditedAt(o.Object, "spec"), conditions.SubresourceWrittenAt(o.Object, "scale"))
 	})
 	return o.editedAt
 }

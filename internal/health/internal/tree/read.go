@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // read parses one object without following its references.
@@ -69,7 +70,7 @@ func abnormalConditions(all conditions.List) conditions.List {
 			continue
 		}
 		if conditions.IsFailure(c) || isMoreSpecific(c, abnormal[newer]) {
-			c.Changed = Earliest(c.Changed, abnormal[newer].Changed)
+			c.Changed = timestamps.Earliest(c.Changed, abnormal[newer].Changed)
 			abnormal[newer] = c
 		}
 	}

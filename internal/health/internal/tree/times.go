@@ -7,24 +7,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
-
-// Latest returns the latest of the times.
-func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
-
-// Earliest returns the earliest non-zero time, or zero.
-func Earliest(times ...time.Time) time.Time {
-	var first time.Time
-	for _, t := range times {
-		if t.IsZero() {
-			continue
-		}
-		if first.IsZero() || t.Before(first) {
-			first = t
-		}
-	}
-	return first
-}
 
 // LastActivity returns the latest recorded change of the objects, which may be nil.
 func LastActivity(objects ...*Object) time.Time {
@@ -34,7 +18,7 @@ func LastActivity(objects ...*Object) time.Time {
 			continue
 		}
 
-		last = Latest(last, o.CreatedAt, o.DeletedAt, o.EditedAt(), o.WatchSawProgressAt)
+		last = timestamps.Latest(last, o.CreatedAt, o.DeletedAt, o.EditedAt(), o.WatchSawProgressAt)
 		for _, c := range o.conditions {
 			// A failure's time is renewed at each retry, which is not progress.
 			if c.Changed.After(last) && !conditions.IsFailure(c) {
@@ -54,9 +38,9 @@ func Timeout(spec model.Value, group, name string) time.Duration {
 
 // SpecWrittenAt is when the pool got its present spec, zero if that is not recorded.
 func (t *Tree) SpecWrittenAt() time.Time {
-	written := Latest(t.Pool.EditedAt(), t.Pool.WatchSawProgressAt)
+	written := timestamps.Latest(t.Pool.EditedAt(), t.Pool.WatchSawProgressAt)
 	if t.neverEdited() {
-		return Latest(written, t.Pool.CreatedAt)
+		return timestamps.Latest(written, t.Pool.CreatedAt)
 	}
 	return written
 }
@@ -84,7 +68,7 @@ func (t *Tree) DeletionStart() time.Time {
 	if t.ParentCluster == nil {
 		return t.Pool.DeletedAt
 	}
-	return Earliest(t.Pool.DeletedAt, t.ParentCluster.DeletedAt)
+	return timestamps.Earliest(t.Pool.DeletedAt, t.ParentCluster.DeletedAt)
 }
 
 // MachineJoinedSince reports whether a machine created after the time has a healthy Node. If so, a

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -113,7 +114,7 @@ func (p argoPreflights) readsDir(dir string) func(model.Value) bool {
 	return func(source model.Value) bool {
 		sourcePath := source.Get("path").Text()
 		folder := workdir.RelativePath(filepath.Join(p.repository, sourcePath))
-		return sourcePath != "" && (folder == dir || manifest.IsTrue(source.Get("directory", "recurse")) && isInside(folder, dir))
+		return sourcePath != "" && (folder == dir || poolspec.IsTrue(source.Get("directory", "recurse")) && isInside(folder, dir))
 	}
 }
 

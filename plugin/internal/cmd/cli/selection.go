@@ -51,7 +51,7 @@ func (o *SelectionOptions) Matcher() (func(*model.Object) bool, error) {
 		}
 	}
 	return func(obj *model.Object) bool {
-		return byField.Matches(fields.Set{"metadata.name": obj.Name, "metadata.namespace": obj.Namespace}) && byLabel.Matches(labelsOf(obj))
+		return byField.Matches(fields.Set{"metadata.name": obj.Name, "metadata.namespace": obj.Namespace}) && byLabel.Matches(labels.Set(obj.Get("metadata", "labels").TextMap()))
 	}, nil
 }
 
@@ -65,10 +65,6 @@ func (o *SelectionOptions) ByLabel() (text string, matches func(*model.Object) b
 func (o *SelectionOptions) ByField() (text string, matches func(*model.Object) bool) {
 	matches, _ = (&SelectionOptions{fieldSelector: o.fieldSelector}).Matcher()
 	return o.fieldSelector, matches
-}
-
-func labelsOf(o *model.Object) labels.Set {
-	return o.Get("metadata", "labels").TextMap()
 }
 
 // SelectedNamespace returns the namespace of -n. It returns "" with -A or without -n.

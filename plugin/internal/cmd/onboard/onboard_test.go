@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
@@ -23,7 +24,7 @@ import (
 )
 
 func TestResult(t *testing.T) {
-	unknown, refused := &model.Finding{Rule: notKnownRule}, &model.Finding{Rule: "admission/refused"}
+	unknown, refused := &model.Finding{Rule: gate.NotKnownID}, &model.Finding{Rule: "admission/refused"}
 	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
 	harmless := offline
 	harmless.Passes = true
@@ -144,7 +145,7 @@ func TestEachGroupOfCommitsHasItsRemedy(t *testing.T) {
 }
 
 func TestNoCommitCanRepairItsBase(t *testing.T) {
-	finding := &model.Finding{Rule: notKnownRule, Fix: &model.Fix{Description: "repair the file"}}
+	finding := &model.Finding{Rule: gate.NotKnownID, Fix: &model.Fix{Description: "repair the file"}}
 	next := func(gap evaluate.Gap) string {
 		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Unrendered: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next

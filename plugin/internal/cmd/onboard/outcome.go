@@ -84,10 +84,7 @@ func (outcome CheckOutcome) result() Result {
 	return NotKnown
 }
 
-// notKnownRule blocks a change if `check` cannot tell whether it replaces machines.
-const notKnownRule = "rollout/not-known"
-
-func isUnknownEffect(f *model.Finding) bool { return f.Rule == notKnownRule }
+func isUnknownEffect(f *model.Finding) bool { return f.Rule == gate.NotKnownID }
 
 func isCertain(f *model.Finding) bool { return !isUnknownEffect(f) }
 

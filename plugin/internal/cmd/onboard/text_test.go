@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -97,7 +98,7 @@ func TestAnUnknownPoolHasItsReason(t *testing.T) {
 	pool := &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "MachineDeployment", Name: "web"}
 	var c Commit
 	c.Record(CheckOutcome{
-		Failing:      []*model.Finding{{Rule: notKnownRule, Message: "it is unknown whether web rolls", Object: pool}},
+		Failing:      []*model.Finding{{Rule: gate.NotKnownID, Message: "it is unknown whether web rolls", Object: pool}},
 		NotEvaluated: []model.NotEvaluated{{Object: pool, Because: "its template is missing"}},
 	}, strings.Clone)
 

@@ -47,7 +47,7 @@ func identifiersOf(objects []*model.Object) map[string]bool {
 	}
 
 	for _, o := range objects {
-		if o.GroupKind() != manifest.ClusterClass {
+		if o.GroupKind() != model.ClusterClassKind {
 			continue
 		}
 		manifest.VisitScalars(o.Get("spec", "patches"), func(v model.Value) {

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // storedPool has a baseline, and a workload with a target unless that is empty.
@@ -21,7 +22,7 @@ func storedPool(baseline, target string) string {
 		annotation = nodepool.AnnotationTarget + ": '" + target + "'"
 	}
 	workload := object("cluster.x-k8s.io/v1beta1", "MachineDeployment", "pool",
-		"annotations: {"+nodepool.AnnotationNodePool+": default/pool, "+annotation+"}| spec: {template: {spec: {version: 4.20.8}}}")
+		"annotations: {"+wellknown.NodePoolAnnotation+": default/pool, "+annotation+"}| spec: {template: {spec: {version: 4.20.8}}}")
 	pool := hostedPool(sharedIngress, nodepool.AnnotationBaseline+": '"+baseline+"'")
 	return strings.ReplaceAll(pool, "namespace: default,", "namespace: default, resourceVersion: '1',") +
 		textedit.First(workload, "namespace: default", "namespace: default-shop")

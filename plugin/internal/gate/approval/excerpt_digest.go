@@ -1,14 +1,12 @@
 package approval
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // source returns what an approval stores about one manifest: one digest of all ordinary fields, and a
@@ -96,11 +94,4 @@ func (e *excerpt) expandsToCollection(r Reference) bool {
 }
 
 // hash is the first 128 bits of a SHA-256 over an unambiguous encoding of the parts.
-func hash(parts ...string) string {
-	var b []byte
-	for _, p := range parts {
-		b = append(append(strconv.AppendInt(b, int64(len(p)), 10), ':'), p...)
-	}
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:16])
-}
+func hash(parts ...string) string { return manifest.Hash(parts...)[:32] }

@@ -55,7 +55,7 @@ func checkText(name string, text []byte, parse manifest.Parser) error {
 	case file.Err != nil:
 		return file.Err
 	case IsFileName(name) && !slices.ContainsFunc(file.Objects, IsManifest):
-		return fail(0, "contains no ConfigMap with the label "+Label, restoreAdvice(name))
+		return fail(0, "contains no ConfigMap with the label "+manifest.ApprovalLabel, restoreAdvice(name))
 	}
 	return nil
 }

@@ -15,9 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Label marks a ConfigMap that holds approvals. Its value is the version of the format.
-const Label = manifest.ApprovalLabel
-
 const (
 	formatVersion = "v1"
 	dataKey       = "approvals"
@@ -42,7 +39,7 @@ func Decode(o *model.Object) ([]Entry, error) {
 		}
 		return nil, err
 	}
-	if version, _ := o.Label(Label); version != formatVersion {
+	if version, _ := o.Label(manifest.ApprovalLabel); version != formatVersion {
 		return fail(fmt.Errorf("format %q is not supported: upgrade rollout-pin", version))
 	}
 	remedy := "correct it, or " + restoreAdvice("FILE")
@@ -82,7 +79,7 @@ metadata:
     %s: %s
 data:
   %s: "[]"
-`, name, namespace, Label, formatVersion, dataKey)
+`, name, namespace, manifest.ApprovalLabel, formatVersion, dataKey)
 }
 
 // escapeExpansion escapes, inside double quotes, what Helm or Flux would expand when they deliver the manifest.

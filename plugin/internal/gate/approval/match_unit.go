@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // matchDeliveringUnit looks for an approval of a whole HelmRelease, Kustomization or the like (a unit) that
@@ -107,7 +106,7 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 		return old == nil || old.Follow(path).Canonical(nil) != o.Follow(path).Canonical(nil)
 	}
 	// r.Because lists the edited fields for which the pool rolls. For a NodePool, it has only the first.
-	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind { // Its causes are incomplete.
+	if len(r.Because) == 0 || r.Kind == model.NodePoolKind.Kind { // Its causes are incomplete.
 		return differs("spec") || differs("data")
 	}
 	// Only the causes are compared, since a live object has defaults that a manifest lacks.

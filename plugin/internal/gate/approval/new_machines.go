@@ -104,7 +104,7 @@ func isDecidedByVerdict(r rollout.Rollout, f fieldOfObject, written map[fieldOfO
 	switch r.Kind {
 	case "MachineDeployment", "KubeadmControlPlane":
 		return f.object == definitionOf(r) && !f.isBelow("spec.kubeadmConfigSpec.joinConfiguration.discovery")
-	case manifest.NodePool.Kind:
+	case model.NodePoolKind.Kind:
 		return f.object.GroupKind == manifest.HostedCluster && f.isBelow("metadata")
 	}
 	return false

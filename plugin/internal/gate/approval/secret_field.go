@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // field is one scalar, or an empty map.
@@ -62,14 +62,14 @@ func (t scalarText) beforeSubstitution() string {
 	case len(t.variables) > 0:
 		wholeFieldAsWritten := t.variables[len(t.variables)-1].Text
 		return wholeFieldAsWritten
-	case t.masked != t.rendered && !poolspec.Encrypted(t.rendered):
+	case t.masked != t.rendered && !mask.IsEncrypted(t.rendered):
 		return t.masked
 	}
 	return ""
 }
 
 // redact returns a text that is safe to hash in place of the value, or "" if the value itself is.
-func (t scalarText) redact(mask func(string) string) string {
+func (t scalarText) redact(maskText func(string) string) string {
 	if slices.ContainsFunc(t.variables, t.escapedMasking) {
 		return t.beforeSubstitution()
 	}
@@ -81,14 +81,14 @@ func (t scalarText) redact(mask func(string) string) string {
 		switch {
 		case variable.Use == model.LeftToMachine: // a shell variable of a boot script
 			textInApprovals := variable.Default // for this Use, it holds a text of the whole field
-			return mask(textInApprovals)
+			return maskText(textInApprovals)
 		case variable.Secret, hasNoValue: // a value that CI lacks may come from a Secret in the cluster
 			return t.masked
 		}
 	}
 
 	switch {
-	case poolspec.Encrypted(t.rendered):
+	case mask.IsEncrypted(t.rendered):
 		return t.rendered
 	case t.masked != t.rendered:
 		return t.masked

@@ -5,10 +5,10 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -132,7 +132,7 @@ func (p *pool) splitByAnnotation(nodes []*node, key string) (with, without []*no
 
 func (p *pool) machineNamespace() string {
 	if p.IsNodePool() {
-		return nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster)
+		return hosted.ControlPlaneNamespace(p.Namespace, p.Cluster)
 	}
 	return p.Namespace
 }

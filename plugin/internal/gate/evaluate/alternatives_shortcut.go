@@ -101,7 +101,7 @@ func newPrecedent(alternative pipeline.Alternative, result mgmtResult, pools []v
 // keepClustersOfRemainingPools takes a HostedCluster out of omitted if any of its NodePools stays, because the rules
 // need the cluster to judge that pool.
 func (p *precedent) keepClustersOfRemainingPools() {
-	for _, pool := range slices.Concat(p.Desired.List(manifest.NodePool, ""), p.Base.List(manifest.NodePool, "")) {
+	for _, pool := range slices.Concat(p.Desired.List(model.NodePoolKind, ""), p.Base.List(model.NodePoolKind, "")) {
 		if !p.omitted[pool.Reference()] {
 			delete(p.omitted, model.Reference{GroupKind: manifest.HostedCluster, Namespace: pool.Namespace, Name: pool.Find("spec", "clusterName").Text()})
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -21,7 +21,7 @@ func evaluateCountingPools(t *testing.T, change sides) (result *evaluate.Result,
 	options := gateOptions()
 	store := options.Store
 	options.Store = func(c apiserver.Change) (apiserver.Outcome, error) {
-		pools += len(c.Desired.List(manifest.NodePool, ""))
+		pools += len(c.Desired.List(model.NodePoolKind, ""))
 		return store(c)
 	}
 	result, err := evaluate.Run(revisions(t, change), options)

@@ -39,7 +39,7 @@ func isContainerOf(container *apply.Outcome, ref model.Reference) bool {
 	if manifest.IsNamespace(container.GroupKind) {
 		return container.Name == ref.Namespace
 	}
-	return container.GroupKind == manifest.CRD && len(container.Old) > 0 && manifest.Defines(container.Old[0], ref.GroupKind)
+	return container.GroupKind == model.CRDKind && len(container.Old) > 0 && manifest.Defines(container.Old[0], ref.GroupKind)
 }
 
 // unitsDeliveringChanges lists the units of the base that deliver the changes of an object and of what

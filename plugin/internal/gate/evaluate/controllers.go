@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
@@ -94,7 +93,7 @@ func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Po
 // unchangedPool returns a "does not roll" verdict for a pool that only an upgrade affects, to merge the
 // upgrade into.
 func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
-	if upgraded.Kind == manifest.NodePool.Kind {
+	if upgraded.Kind == model.NodePoolKind.Kind {
 		return verdict.OfNodePool(predict.Change{
 			Namespace: upgraded.Namespace, Name: upgraded.Name, Change: "unchanged", Rolls: nodepool.No, Machines: upgraded.Machines,
 		})

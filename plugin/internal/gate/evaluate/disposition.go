@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
 
@@ -128,7 +127,7 @@ func describeChanges(changes []Change) (out model.Result) {
 			out.NotEvaluated = append(out.NotEvaluated, *c.needed.note())
 		default:
 			id := unaccountedID
-			if c.object.GroupKind() == manifest.ClusterClass {
+			if c.object.GroupKind() == model.ClusterClassKind {
 				id = "input" // earlier releases used this ID
 			}
 			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.needed.how()})

@@ -135,5 +135,5 @@ func managesItself(s *pipeline.Scope, key target.Key) bool {
 	if !remote || !conventional {
 		return false
 	}
-	return s.Outcome(model.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: cluster}) != nil
+	return s.Outcome(model.Reference{GroupKind: model.ClusterKind, Namespace: namespace, Name: cluster}) != nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -66,7 +67,7 @@ func (c *objectChange) addsUnusedVariables(f field) bool {
 		name := variable.Find("name").Text()
 		read := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `\b`).MatchString(patches)
 		hasDefault := variable.Find("schema", "openAPIV3Schema", "default").Present()
-		reachesEveryCluster := hasDefault || manifest.IsTrue(variable.Find("required"))
+		reachesEveryCluster := hasDefault || poolspec.IsTrue(variable.Find("required"))
 		if read || reachesEveryCluster {
 			return false
 		}

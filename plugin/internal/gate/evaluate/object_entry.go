@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/gaps"
@@ -111,7 +110,7 @@ func (c *objectChange) advice() model.Advice {
 		return model.Advise(restore + ", or change the references to it in the same commit")
 	}
 	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools() && c.harmIfApplied == ""
-	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
+	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != model.ClusterKind {
 		return model.Advise("use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo)
 	}
 	return model.AdviseReview()
@@ -182,7 +181,7 @@ func (c *objectChange) remainingUsersText() string {
 
 // wrongNamespaceHint names a Cluster that looks for a ClusterClass of this name in another namespace, or returns "".
 func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, class *model.Object) string {
-	if class.GroupKind() != manifest.ClusterClass {
+	if class.GroupKind() != model.ClusterClassKind {
 		return ""
 	}
 	for _, c := range clusters {

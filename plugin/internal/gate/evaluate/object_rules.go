@@ -3,10 +3,10 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -152,7 +152,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return NoEffect, "both the old and the new version were saved from a cluster, so the difference is not an edit of a manifest"
 	case c.role == kinds.InfrastructureCluster:
 		return c.infrastructureUpdate()
-	case c.object().GroupKind() == manifest.Cluster:
+	case c.object().GroupKind() == model.ClusterKind:
 		return c.plainClusterUpdate()
 	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.mayEndPause):
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"

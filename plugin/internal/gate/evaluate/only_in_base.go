@@ -20,7 +20,7 @@ func onlyInBase(mgmt management.Cluster) []*model.Object {
 	}
 
 	var out []*model.Object
-	for _, o := range append(rollout.Removed(mgmt.Desired, mgmt.Base), mgmt.Base.List(manifest.NodePool, "")...) {
+	for _, o := range append(rollout.Removed(mgmt.Desired, mgmt.Base), mgmt.Base.List(model.NodePoolKind, "")...) {
 		if _, generated := nodepool.Owner(o); generated {
 			continue // HyperShift makes it from a NodePool, so no input has it
 		}

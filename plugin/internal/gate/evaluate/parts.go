@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
@@ -30,7 +29,7 @@ func (r *relations) isPart(ref model.Reference) bool {
 
 // definesProviderPart reports whether an object is the CRD of parts outside Cluster API's groups.
 func (r *relations) definesProviderPart(ref model.Reference) bool {
-	if ref.GroupKind != manifest.CRD || kinds.IsMachineAPIGroup(kinds.ParseKind(ref.Name).Group) {
+	if ref.GroupKind != model.CRDKind || kinds.IsMachineAPIGroup(kinds.ParseKind(ref.Name).Group) {
 		return false
 	}
 	return r.referencedParts().Has(ref)
@@ -39,7 +38,7 @@ func (r *relations) definesProviderPart(ref model.Reference) bool {
 // prunedCRDHazard warns if a pruned CRD deletes a part that is still referred to. A part that is
 // already marked as deleted is evaluated by itself.
 func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
-	if c.action != deleted || c.old.GroupKind() != manifest.CRD {
+	if c.action != deleted || c.old.GroupKind() != model.CRDKind {
 		return ""
 	}
 

@@ -16,7 +16,7 @@ import (
 // reportPlaceholders reports each ${VARIABLE} without a value in a pool, cluster or template, or in a
 // ConfigMap that a NodePool may use.
 func reportPlaceholders(mgmt management.Cluster) model.Result {
-	hasNodePools := len(mgmt.Desired.List(manifest.NodePool, "")) > 0
+	hasNodePools := len(mgmt.Desired.List(model.NodePoolKind, "")) > 0
 	var objects []*model.Object
 	for _, o := range mgmt.Desired.All() {
 		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && mgmt.Scope.Used(o) }

@@ -36,7 +36,7 @@ func minimalNodePool(cluster *model.Object) *model.Object {
 		root.Content = nil
 		for path, text := range map[string]string{
 			"apiVersion":         cluster.APIVersion,
-			"kind":               manifest.NodePool.Kind,
+			"kind":               model.NodePoolKind.Kind,
 			"metadata.name":      cluster.Name,
 			"spec.clusterName":   cluster.Name,
 			"spec.release.image": cluster.Find("spec", "release", "image").Text(),
@@ -45,7 +45,7 @@ func minimalNodePool(cluster *model.Object) *model.Object {
 			manifest.SetAt(root, strings.Split(path, "."), manifest.StringNode(text))
 		}
 	})
-	pool.Kind = manifest.NodePool.Kind
+	pool.Kind = model.NodePoolKind.Kind
 	return pool
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -19,7 +18,7 @@ func refuserOf(f *model.Finding) model.Refuser {
 		return model.RefusedByNobody
 	case slices.ContainsFunc(f.Related, isFromAdmission):
 		return model.RefusedByAdmission
-	case declared == model.RefusedByTopology && f.Object.Reference().GroupKind != manifest.Cluster:
+	case declared == model.RefusedByTopology && f.Object.Reference().GroupKind != model.ClusterKind:
 		return model.RefusedByNobody
 	default:
 		return declared

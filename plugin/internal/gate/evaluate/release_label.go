@@ -3,7 +3,7 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // giantSwarmReleaseLabel names the release that the operators of Giant Swarm's older platforms install in a Cluster.
@@ -15,7 +15,7 @@ func releaseLabelHazard(c *objectChange) (hazard string, labels []string) {
 		key, isLabel := f.labelKey()
 		return isLabel && key == giantSwarmReleaseLabel && f.new.Exists()
 	}
-	if c.object().GroupKind() != manifest.Cluster || c.mayEqualStored() || !slices.ContainsFunc(c.fields, setsRelease) {
+	if c.object().GroupKind() != model.ClusterKind || c.mayEqualStored() || !slices.ContainsFunc(c.fields, setsRelease) {
 		return "", nil
 	}
 	return "the label " + giantSwarmReleaseLabel + " changes, and it is unknown whether Giant Swarm's operators replace machines for that release",

@@ -21,10 +21,8 @@ import (
 // The gate's findings have general advice, such as to approve the change. This file adds what only rendering
 // shows: how to supply a missing value, or that a file is a template which should be ignored.
 
-const notKnownRule = "rollout/not-known"
-
 // ReportsUnknownEffect is true for the finding with which the gate blocks what it could not evaluate.
-func ReportsUnknownEffect(f model.Finding) bool { return f.Rule == notKnownRule }
+func ReportsUnknownEffect(f model.Finding) bool { return f.Rule == gate.NotKnownID }
 
 // withRemedies adds to each finding about an unknown pool the advice that was recorded with its verdict.
 func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []rollout.Rollout) []model.Finding {
@@ -46,7 +44,7 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []r
 
 	for i := range findings {
 		f := &findings[i]
-		if f.Rule != notKnownRule || f.Object == nil || f.Fix == nil {
+		if f.Rule != gate.NotKnownID || f.Object == nil || f.Fix == nil {
 			continue
 		}
 		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" {

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
@@ -51,7 +50,7 @@ func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []v
 
 // unchangedPoolAt returns the verdict "does not roll" for the pool whose replicas are in a field of o.
 func unchangedPoolAt(mgmt management.Cluster, o *model.Object, field string) verdict.Pool {
-	if o.GroupKind() == manifest.NodePool {
+	if o.GroupKind() == model.NodePoolKind {
 		return verdict.OfNodePool(predict.Change{Namespace: o.Namespace, Name: o.Name, Change: "update", Rolls: nodepool.No, Reasons: []string{}}, mgmt.Desired)
 	}
 

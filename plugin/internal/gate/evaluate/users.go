@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -39,7 +40,7 @@ func referrersOf(c *objectChange, mgmt management.Cluster, refs dependencies) (f
 	for referrer := range refs.after.Users(ref) {
 		switch o := mgmt.Latest(referrer); {
 		case referrer == ref, o == nil: // the object itself, or a missing referrer
-		case referrer.GroupKind == manifest.ClusterClass:
+		case referrer.GroupKind == model.ClusterClassKind:
 			usedByClass = true
 		case !kinds.OwnsMachines(referrer.GroupKind): // no pool or cluster
 		case mgmt.IsNew(referrer) && c.action != deleted: // it has no machines to roll yet

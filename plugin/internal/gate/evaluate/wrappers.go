@@ -89,7 +89,7 @@ func findTemplateUse(mgmt management.Cluster) *templateUse {
 		for _, o := range state.All() {
 			_, isOfTopology := o.Label(wellknown.TopologyOwnedLabel)
 			switch {
-			case isOfTopology, o.GroupKind() == manifest.ClusterClass:
+			case isOfTopology, o.GroupKind() == model.ClusterClassKind:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
 			case lacksClassOf(mgmt, o):
 				u.hasUnknownClass = true
@@ -135,7 +135,7 @@ func (u *templateUse) addPoolOrWrapper(o *model.Object) {
 func (u *templateUse) addWrapper(o *model.Object) {
 	for _, embedded := range kinds.EmbeddedManifests(o) {
 		u.embedded[embedded] = true
-		u.hasUnknownClass = u.hasUnknownClass || embedded.HasKind(manifest.ClusterClass)
+		u.hasUnknownClass = u.hasUnknownClass || embedded.HasKind(model.ClusterClassKind)
 	}
 }
 

@@ -114,7 +114,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 
 // hidesArguments reports whether a checksum stands where an object may set the flags of a component.
 func hidesArguments(o *model.Object) bool {
-	if o.GroupKind() != manifest.ClusterClass {
+	if o.GroupKind() != model.ClusterClassKind {
 		return provider.HidesArguments(o.Kind, fieldsOf(o), isChecksum)
 	}
 

@@ -23,8 +23,8 @@ func KeyOf(r *rollout.Rollout) Key {
 // DefinitionOf names the object in which a pool is written.
 func DefinitionOf(r *rollout.Rollout) model.Reference {
 	switch {
-	case r.Kind == manifest.NodePool.Kind:
-		return model.Reference{GroupKind: manifest.NodePool, Namespace: r.Namespace, Name: r.Name}
+	case r.Kind == model.NodePoolKind.Kind:
+		return model.Reference{GroupKind: model.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
 	case isInTopology(r):
 		return ClusterOf(r)
 	}
@@ -33,15 +33,15 @@ func DefinitionOf(r *rollout.Rollout) model.Reference {
 
 // NodePoolOf names the NodePool that a verdict is about.
 func NodePoolOf(n predict.Change) model.Reference {
-	return model.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
+	return model.Reference{GroupKind: model.NodePoolKind, Namespace: n.Namespace, Name: n.Name}
 }
 
 // ClusterOf names the Cluster or HostedCluster of a pool.
 func ClusterOf(r *rollout.Rollout) model.Reference {
-	if r.Kind == manifest.NodePool.Kind || r.Kind == manifest.HostedCluster.Kind {
+	if r.Kind == model.NodePoolKind.Kind || r.Kind == manifest.HostedCluster.Kind {
 		return model.Reference{GroupKind: manifest.HostedCluster, Namespace: r.Namespace, Name: r.Cluster}
 	}
-	return model.Reference{GroupKind: manifest.Cluster, Namespace: r.Namespace, Name: r.Cluster}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: r.Namespace, Name: r.Cluster}
 }
 
 // IsClusterWithoutMachines reports whether a verdict is about a deleted cluster itself, while any machines
@@ -53,7 +53,7 @@ func IsClusterWithoutMachines(r rollout.Rollout) bool {
 // Title names a pool in a sentence: by its object, or by its entry in a Cluster's topology.
 func Title(r *rollout.Rollout) string {
 	switch {
-	case r.Kind == manifest.Cluster.Kind:
+	case r.Kind == model.ClusterKind.Kind:
 		return wording.Object(r.Kind, r.Namespace, r.Owner())
 	case isInTopology(r):
 		return wording.TopologyPool(r.Subject(), r.Namespace, r.Cluster)
@@ -72,4 +72,4 @@ func ShortName(r *rollout.Rollout) string {
 
 // isInTopology reports whether a pool is written as an entry of a Cluster's spec.topology. Its verdict then
 // has no API group, and Pool is the entry's name. That of a NodePool has no group either.
-func isInTopology(r *rollout.Rollout) bool { return r.Group == "" && r.Kind != manifest.NodePool.Kind }
+func isInTopology(r *rollout.Rollout) bool { return r.Group == "" && r.Kind != model.NodePoolKind.Kind }

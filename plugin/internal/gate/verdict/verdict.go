@@ -14,7 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Pool says whether a change replaces the machines of one pool. The rules and the JSON report have two types
@@ -33,7 +32,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 // autoscaling maximum from the first snapshot that has the NodePool. A snapshot may be nil.
 func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 	r := &rollout.Rollout{
-		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Cluster: n.FormerCluster, Folder: n.Folder, Because: decidingEdits(n.Effects),
+		Kind: model.NodePoolKind.Kind, Namespace: n.Namespace, Name: n.Name, Cluster: n.FormerCluster, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 		Unpruned: n.Unpruned,
@@ -42,7 +41,7 @@ func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 		if snapshot == nil {
 			continue
 		}
-		if o, ok := snapshot.Get(manifest.NodePool, n.Namespace, n.Name); ok {
+		if o, ok := snapshot.Get(model.NodePoolKind, n.Namespace, n.Name); ok {
 			r.Cluster = o.Find("spec", "clusterName").Text()
 			r.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 			break

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -148,7 +149,7 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 
 	const orMutating = ", or add the mutating policy"
 	policy := a.app.Get("spec", "syncPolicy")
-	if manifest.IsTrue(policy.Get("retry", "refresh")) {
+	if poolspec.IsTrue(policy.Get("retry", "refresh")) {
 		a.addWarning("with retry.refresh, self-heal corrects no drift"+untilFullSync, "remove spec.syncPolicy.retry.refresh and set a finite limit"+orMutating)
 	}
 	if paths, _ := a.app.Annotation(generatePathsAnnotation); paths != "" {
@@ -162,14 +163,14 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 			". If you remove the null and do a dry run, self-heal can apply that edit without running the Job",
 			"move all of valuesObject into the text of helm.values"+orMutating)
 	}
-	if resource, found := a.resourceAwaitingPrune(); found && manifest.IsTrue(policy.Get("automated", "prune")) {
+	if resource, found := a.resourceAwaitingPrune(); found && poolspec.IsTrue(policy.Get("automated", "prune")) {
 		a.addWarning("while "+describe(resource)+" waits to be pruned, for example because of Prune=false, self-heal corrects no drift"+untilFullSync, "put that object back into git, or delete it only if no machine or workload depends on it"+orMutating)
 	}
 }
 
 func (a *argoChecker) resourceAwaitingPrune() (model.Reference, bool) {
 	for _, resource := range a.app.Get("status", "resources").Items() {
-		if manifest.IsTrue(resource.Get("requiresPruning")) && !manifest.IsTrue(resource.Get("hook")) {
+		if poolspec.IsTrue(resource.Get("requiresPruning")) && !poolspec.IsTrue(resource.Get("hook")) {
 			return manifest.ArgoResource(resource), true
 		}
 	}
@@ -178,7 +179,7 @@ func (a *argoChecker) resourceAwaitingPrune() (model.Reference, bool) {
 
 func (a *argoChecker) warnOfEndlessRetries() {
 	retry := a.app.Get("spec", "syncPolicy", "retry")
-	if limit, _ := retry.Get("limit").Int(); limit < 0 && !manifest.IsTrue(retry.Get("refresh")) {
+	if limit, _ := retry.Get("limit").Int(); limit < 0 && !poolspec.IsTrue(retry.Get("refresh")) {
 		a.addWarning("the Application retries a blocked commit for ever, so the commit with the approval is never synced", "give spec.syncPolicy.retry a finite limit, or refresh: true")
 	}
 }

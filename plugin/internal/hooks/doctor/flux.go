@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -103,10 +103,10 @@ func (f *fluxChecker) checkRunner(runner *model.Object) {
 	waitsForJob := slices.ContainsFunc(spec.Get("healthChecks").Items(), func(check model.Value) bool {
 		return check.Get("kind").Text() == "Job" && check.Get("name").Text() == f.preflight.Job.Name
 	})
-	if !manifest.IsTrue(spec.Get("wait")) && !waitsForJob {
+	if !poolspec.IsTrue(spec.Get("wait")) && !waitsForJob {
 		f.addProblem(name+" does not wait for the Job, so every revision passes", "set its spec.wait to true")
 	}
-	if manifest.IsTrue(spec.Get("suspend")) {
+	if poolspec.IsTrue(spec.Get("suspend")) {
 		f.addProblem(name+" is suspended, so no new revision passes", shell.Command("run flux resume kustomization -n %s %s", f.runnerRef.Namespace, f.runnerRef.Name))
 	}
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -19,10 +20,10 @@ func (c *Cluster) ArgoObjects(ctx context.Context, kind model.GroupKind) ([]*mod
 // Argo CD can mistake a new commit for drift.
 func SelfHeals(app *model.Object) bool {
 	automated := app.Get("spec", "syncPolicy", "automated")
-	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.IsTrue(enabled) {
+	if enabled := automated.Get("enabled"); enabled.Exists() && !poolspec.IsTrue(enabled) {
 		return false
 	}
-	return manifest.IsTrue(automated.Get("selfHeal"))
+	return poolspec.IsTrue(automated.Get("selfHeal"))
 }
 
 // ApplicationSetOf returns the name of the ApplicationSet that generated an Application, or "".

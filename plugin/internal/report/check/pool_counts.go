@@ -6,7 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
@@ -33,7 +33,7 @@ func clustersOfControlPlanes(list []rollout.Rollout) []rollout.Rollout {
 			return rollout.Rollout{}, false
 		}
 		return rollout.Rollout{
-			Kind: manifest.Cluster.Kind, Namespace: r.Namespace, Name: r.Cluster, Cluster: r.Cluster, Folder: r.Folder,
+			Kind: model.ClusterKind.Kind, Namespace: r.Namespace, Name: r.Cluster, Cluster: r.Cluster, Folder: r.Folder,
 			Rolls: r.Rolls, How: r.How, Machines: new(0),
 		}, true
 	})

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
@@ -210,14 +211,14 @@ func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
 	}
 	old := current.countAlsoIn(r.before)
 	if old < r.previous.countAlsoIn(r.before) {
-		r.quietSince = later(now, current.listedAt) // The provider may have written while the poll was reading.
+		r.quietSince = timestamps.Latest(now, current.listedAt) // The provider may have written while the poll was reading.
 	}
 	wasUpdating := r.previous.isUpdating
 	r.previous = current
 
 	if r.state == instancesInEarlierUpdate {
 		if wasUpdating {
-			r.quietSince = later(now, current.updatedAt)
+			r.quietSince = timestamps.Latest(now, current.updatedAt)
 		}
 		if !current.isUpdating && now.Sub(r.quietSince) >= propagation.ProviderGracePeriod {
 			r.state = instancesRolled
@@ -231,13 +232,6 @@ func (r *instanceRollout) observe(current instanceRecord, now time.Time) {
 	if reportsUpdate || allAreNew || hasSettled {
 		r.state = instancesRolled
 	}
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }
 
 // showsEditedVersion reports whether the change edits the pool's version, and the pool's health shows which

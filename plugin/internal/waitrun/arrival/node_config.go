@@ -30,7 +30,7 @@ func (p *planner) addNodeConfigs(managementCluster *pipeline.Scope, selects func
 			continue
 		}
 
-		pool := &Pool{Definition: o.Reference, Kind: manifest.NodePool.Kind}
+		pool := &Pool{Definition: o.Reference, Kind: model.NodePoolKind.Kind}
 		if e := p.editOf(o); e != nil {
 			pool.edits = []*edit{e}
 		} else {
@@ -57,7 +57,7 @@ func (p *Pool) standsForConfigMapUsers() bool { return p.Definition.GroupKind ==
 
 // configsOf lists the ConfigMaps that a NodePool puts on its nodes. Other pools have none.
 func configsOf(live propagation.Pool) []model.Reference {
-	if live.GroupKind() != manifest.NodePool {
+	if live.GroupKind() != model.NodePoolKind {
 		return nil
 	}
 	return kinds.NodeContent(live.Object)

@@ -14,12 +14,7 @@ import (
 
 // overwrittenByHand reports whether a person wrote a field that lacks its new value.
 func (obs observation) overwrittenByHand() bool {
-	for _, f := range obs.fields {
-		if f.state != hasNewValue && f.setByHand(obs.live) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(obs.fields, func(f observedField) bool { return f.state != hasNewValue && f.setByHand(obs.live) })
 }
 
 // overwrittenOutsideSync reports whether somebody other than the delivery tool has removed a new value since

@@ -70,7 +70,7 @@ func (p *Pool) hasPauseIn(o *model.Object, now time.Time) bool {
 	switch o.GroupKind() {
 	case manifest.HostedCluster:
 		return poolspec.PausedUntil(o, now).Active()
-	case manifest.Cluster:
+	case model.ClusterKind:
 		return poolspec.ClusterPause(o).Active() || p.hasPauseInTopology(o)
 	}
 	return poolspec.PauseOf(o, nil, now).Active()

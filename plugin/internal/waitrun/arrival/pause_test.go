@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestWhatPausesAPool(t *testing.T) {
@@ -17,7 +16,7 @@ func TestWhatPausesAPool(t *testing.T) {
 		annotated  = ", metadata: {annotations: {cluster.x-k8s.io/paused: ''}}"
 		topology   = ", spec: {topology: {version: v1.33.0}}"
 	)
-	cluster := model.Reference{GroupKind: manifest.Cluster}
+	cluster := model.Reference{GroupKind: model.ClusterKind}
 	plain := &Pool{Kind: "MachineDeployment"}
 	entry := &Pool{Kind: "MachineDeployment", Definition: cluster, Entry: "web"}
 	whole := &Pool{Kind: "Cluster", Definition: cluster}

@@ -63,11 +63,11 @@ type Pool struct {
 }
 
 func (p *Pool) standsForWholeCluster() bool {
-	return p.Kind == manifest.Cluster.Kind || p.Kind == manifest.HostedCluster.Kind
+	return p.Kind == model.ClusterKind.Kind || p.Kind == manifest.HostedCluster.Kind
 }
 
 func (p *Pool) inTopology() bool {
-	return p.Definition.GroupKind == manifest.Cluster && !p.standsForWholeCluster()
+	return p.Definition.GroupKind == model.ClusterKind && !p.standsForWholeCluster()
 }
 
 // lacksEntry reports whether the pool is a worker of a topology that does not list it.
@@ -106,10 +106,10 @@ func (p *Pool) String() string {
 func displayName(ref model.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
 
 func clusterOf(poolKind, namespace, name string) model.Reference {
-	if poolKind == manifest.NodePool.Kind || poolKind == manifest.HostedCluster.Kind {
+	if poolKind == model.NodePoolKind.Kind || poolKind == manifest.HostedCluster.Kind {
 		return model.Reference{GroupKind: manifest.HostedCluster, Namespace: namespace, Name: name}
 	}
-	return model.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: name}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: namespace, Name: name}
 }
 
 // Plan lists the pools and edits to wait for after a change.
@@ -145,7 +145,7 @@ func (p *Plan) references() []model.Reference {
 func (p *Plan) Clusters() []model.Reference {
 	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) model.Reference {
 		if pool.standsForConfigMapUsers() {
-			return model.Reference{GroupKind: manifest.NodePool, Namespace: pool.Definition.Namespace}
+			return model.Reference{GroupKind: model.NodePoolKind, Namespace: pool.Definition.Namespace}
 		}
 		if pool.Cluster.Name == "" {
 			return pool.Definition

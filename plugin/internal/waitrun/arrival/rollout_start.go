@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/waitrun/propagation"
 )
 
@@ -43,8 +42,6 @@ type rolloutRecord struct {
 	changedAt time.Time
 }
 
-var updatingTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, nodepool.UpdatingTemplate}
-
 func rolloutRecordOf(pool *model.Object) rolloutRecord {
 	// Some rollouts, such as that for a new proxy, change this annotation but no condition.
 	record := rolloutRecord{changedAt: conditions.FieldEditedAt(pool, "metadata", "annotations", nodepool.AnnotationCompleted)}
@@ -54,7 +51,7 @@ func rolloutRecordOf(pool *model.Object) rolloutRecord {
 		// If the change reverts an edit that the operator rejected, nothing rolls. The only sign of it is
 		// that a condition such as ValidMachineConfig turns True again.
 		isPassedValidation := c.True() && slices.Contains(conditions.ReconcileStoppingTypes, c.Type)
-		if (isPassedValidation || slices.Contains(updatingTypes, c.Type)) && c.Changed.After(record.changedAt) {
+		if (isPassedValidation || slices.Contains(propagation.UpdateTypes, c.Type)) && c.Changed.After(record.changedAt) {
 			record.changedAt = c.Changed
 		}
 	}
@@ -67,7 +64,7 @@ func (r rolloutRecord) differsFrom(earlier rolloutRecord) bool {
 
 func isUpdating(pool *model.Object) bool {
 	return slices.ContainsFunc(conditions.Of(pool), func(c conditions.Condition) bool {
-		return c.True() && slices.Contains(updatingTypes, c.Type)
+		return c.True() && slices.Contains(propagation.UpdateTypes, c.Type)
 	})
 }
 
@@ -110,7 +107,7 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 // rollsWithoutNewGeneration reports whether a NodePool rolls for a change that edits another object.
 // For an edit of the NodePool alone, its observed generation shows when the operator has reacted.
 func (p *Pool) rollsWithoutNewGeneration() bool {
-	if p.Definition.GroupKind != manifest.NodePool || p.Effect != Changed || !p.rolls {
+	if p.Definition.GroupKind != model.NodePoolKind || p.Effect != Changed || !p.rolls {
 		return false
 	}
 	updatesOtherObject := func(e *edit) bool { return e.ref != p.Definition && !e.created }

@@ -6,11 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestEditsThatMayFreeAPoolOfATopology(t *testing.T) {
-	web := &Pool{Definition: model.Reference{GroupKind: manifest.Cluster}, Kind: "MachineDeployment", Entry: "web"}
+	web := &Pool{Definition: model.Reference{GroupKind: model.ClusterKind}, Kind: "MachineDeployment", Entry: "web"}
 	entry := func(name, fields string) string {
 		return "workers: {machineDeployments: [{name: " + name + ", " + fields + "}]}"
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 const (
@@ -92,9 +93,7 @@ func (t *poll) newClass(name model.Reference, templates []model.Reference) *clas
 			c.whyNotComputable = fmt.Sprintf("%s %s cannot be read", ref.Kind, ref.Name)
 			t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s, so wait allows %s for an edit of that object to reach the pools; if the object exists, grant the role in gitops/rbac/wait.yaml", c.whyNotComputable, topologyGracePeriod))
 		}
-		if editedAt.After(c.editedAt) {
-			c.editedAt = editedAt
-		}
+		c.editedAt = timestamps.Latest(c.editedAt, editedAt)
 		c.version += t.tracer.firstSeen[ref].version + " "
 	}
 	return c

@@ -148,13 +148,9 @@ func (pool topologyPool) removalDelay() Delay {
 func (pool topologyPool) versionDelay() Delay {
 	topology := pool.cluster.Get("spec", "topology")
 	want := topology.Get("version").Text()
-	entry, _ := EntryOf(pool.Object)
-	for _, workers := range model.WorkerLists {
-		for _, item := range topology.Get("workers", workers.Field).Items() {
-			if workers.Kind == pool.GroupKind() && item.Get("name").Text() == entry {
-				want = cmp.Or(item.Get("version").Text(), want) // a pool may pin its own version
-			}
-		}
+	if entry, isWorker := EntryOf(pool.Object); isWorker {
+		item := topology.Get("workers", model.WorkerListOf(pool.Kind).Field).ItemWith("name", entry)
+		want = cmp.Or(item.Get("version").Text(), want) // a pool may pin its own version
 	}
 	if want == versionOf(pool.Object) {
 		return Delay{}

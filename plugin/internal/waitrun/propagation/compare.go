@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // The topology controller does not record which version of a ClusterClass it has applied to a pool:
@@ -83,7 +84,7 @@ func (t *poll) candidates(topologyPools []topologyPool, classes map[model.Refere
 		// TopologyReconciled normally shows whether an edit of the Cluster was applied. Before Cluster API 1.9
 		// it has no observedGeneration, so such an edit needs the comparison too.
 		if condition, _ := topologyCondition(pool.cluster); condition.ObservedGeneration == 0 {
-			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(pool.cluster)}, time.Time.Compare)
+			c.editedAt = timestamps.Latest(c.editedAt, t.editedAt(pool.cluster))
 		}
 		lastComparison := t.tracer.compared[pool.Reference()]
 		switch {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 // editedAt returns the latest time at which an object can have been edited. Writes of the status count,
@@ -38,9 +39,7 @@ type firstRead struct {
 // lastWrite returns the latest of at and the times in managedFields.
 func lastWrite(o *model.Object, at time.Time) time.Time {
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
-		if written := entry.Get("time").Time(); written.After(at) {
-			at = written
-		}
+		at = timestamps.Latest(at, entry.Get("time").Time())
 	}
 	return at
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
 var hostedControlPlaneKind = model.GroupKind{Group: model.NodePoolKind.Group, Kind: "HostedControlPlane"}
@@ -23,7 +25,7 @@ func (t *poll) hostedClusterDelay(p Pool) Delay {
 	if !ok || conditions.IsDeleting(hc) {
 		return Delay{}
 	}
-	controlPlane, _ := t.input.Snapshot.Get(hostedControlPlaneKind, nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)
+	controlPlane, _ := t.input.Snapshot.Get(hostedControlPlaneKind, hosted.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)
 	d := firstDelay( // in the order in which an edit travels
 		observedGenerationDelay(hc),
 		refusalDelay(hc),
@@ -41,9 +43,7 @@ func (t *poll) hostedClusterDelay(p Pool) Delay {
 	// A NodePool does not record which version of its HostedCluster it has seen, so the operator gets a fixed
 	// time to start a rollout. That time begins when it was last busy with the HostedCluster.
 	since := t.editedAt(hc)
-	if busy := t.tracer.lastBusy[hc.Reference()]; busy.After(since) {
-		since = busy
-	}
+	since = timestamps.Latest(since, t.tracer.lastBusy[hc.Reference()])
 	return t.operatorGraceDelay(hc, since)
 }
 

@@ -61,12 +61,12 @@ func (t *poll) operatorGraceDelay(o *model.Object, editedAt time.Time) Delay {
 	return newGracePeriodDelay(operatorGracePeriod, o, "it was just edited; waiting up to %s for the HyperShift operator to start a rollout", operatorGracePeriod)
 }
 
-// updateTypes are the conditions in which the operator compares the machines with the spec.
-var updateTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, nodepool.UpdatingTemplate}
+// UpdateTypes are the conditions in which the operator compares the machines with the spec.
+var UpdateTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, nodepool.UpdatingTemplate}
 
 // updateDelay is the delay of an update that the operator has noted, and may not have begun.
 func updateDelay(p Pool) Delay {
-	for _, name := range updateTypes {
+	for _, name := range UpdateTypes {
 		if c := conditions.Of(p.Object).Get(name); c.True() {
 			return newDelay(Underway, p.Object, c.Reason, "%s", conditions.Quote(c))
 		}
@@ -77,7 +77,7 @@ func updateDelay(p Pool) Delay {
 // reconcileDelay detects a reconcile that ended before it compared the machines with the edit. The
 // operator sets these conditions late in a reconcile.
 func reconcileDelay(p Pool) Delay {
-	for _, name := range updateTypes {
+	for _, name := range UpdateTypes {
 		if c := conditions.Of(p.Object).Get(name); c.ObservedGeneration > 0 && c.ObservedGeneration < generation(p.Object) {
 			return newDelay(Underway, p.Object, "NotReconciled", "the HyperShift operator has not finished reconciling generation %d", generation(p.Object))
 		}

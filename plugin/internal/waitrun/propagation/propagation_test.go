@@ -35,8 +35,8 @@ spec: {controlPlaneRef: {name: cp}, topology: {classRef: {name: general}, worker
 status: {observedGeneration: 2, conditions: [{type: TopologyReconciled, status: "True", observedGeneration: 2}]}}`
 	external = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: ClusterClass, metadata: {name: general, ` + editedAtNoon + `},
 spec: {patches: [{name: own, external: {generatePatchesExtension: own}}]}, status: {observedGeneration: 2}}`
-	nodePool = `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}, spec: {config: [{name: kubelet}]}}`
-	hosted   = `{apiVersion: hypershift.openshift.io/v1beta1, kind: HostedCluster, metadata: {name: shop, ` + editedAtNoon + `}, status: {}}`
+	nodePool      = `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}, spec: {config: [{name: kubelet}]}}`
+	hostedCluster = `{apiVersion: hypershift.openshift.io/v1beta1, kind: HostedCluster, metadata: {name: shop, ` + editedAtNoon + `}, status: {}}`
 )
 
 const machinePool = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachinePool, metadata: {name: web, namespace: prod},
@@ -48,7 +48,7 @@ spec: {providerIDList: [` + instances + `]}, status: {}}`
 }
 
 func upgraded(condition string) string {
-	return textedit.First(hosted, "status: {}", `spec: {release: {image: "ocp:4.19"}}, status: {version: {desired: {image: "ocp@sha256:0"}}, conditions: [`+condition+`]}`)
+	return textedit.First(hostedCluster, "status: {}", `spec: {release: {image: "ocp:4.19"}}, status: {version: {desired: {image: "ocp@sha256:0"}}, conditions: [`+condition+`]}`)
 }
 
 // stageAt traces the first of the objects, some time after noon.
@@ -69,7 +69,7 @@ func stageAt(t *testing.T, tracer *Tracer, after time.Duration, texts ...string)
 
 func TestTheOperatorsTimeBeginsWhenItHasSeenTheEdit(t *testing.T) {
 	observed := func(generation string) string {
-		return textedit.First(hosted, "status: {}", "status: {conditions: [{type: ReconciliationSucceeded, observedGeneration: "+generation+"}]}")
+		return textedit.First(hostedCluster, "status: {}", "status: {conditions: [{type: ReconciliationSucceeded, observedGeneration: "+generation+"}]}")
 	}
 	var tracer Tracer
 	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, nodePool, observed("1")))
@@ -115,17 +115,17 @@ func TestStages(t *testing.T) {
 		"only the Cluster controller has seen the edit": {[]string{deployment, strings.Replace(topology, `"True", observedGeneration: 2`, `"True", observedGeneration: 1`, 1), external}, Unseen, Unseen},
 		"a patch fails":                                 {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: ReconcileFailed`, 1), external}, Failed, Failed},
 		"another pool is deferred":                      {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: MachineDeploymentsUpgradeDeferred`, 1), external}, Unseen, Arrived},
-		"a HostedCluster":                               {[]string{nodePool, hosted}, Unseen, Arrived},
-		"a control plane upgrade":                       {[]string{nodePool, strings.Replace(hosted, "status: {}", "status: {version: {history: [{state: Partial}, {state: Completed}]}}", 1)}, Underway, Underway},
+		"a HostedCluster":                               {[]string{nodePool, hostedCluster}, Unseen, Arrived},
+		"a control plane upgrade":                       {[]string{nodePool, strings.Replace(hostedCluster, "status: {}", "status: {version: {history: [{state: Partial}, {state: Completed}]}}", 1)}, Underway, Underway},
 		"a ConfigMap":                                   {[]string{nodePool, `{apiVersion: v1, kind: ConfigMap, metadata: {name: kubelet, ` + strings.Replace(editedAtNoon, "generation: 2, ", "", 1) + `}}`}, Unseen, Arrived},
-		"a server whose clock is ahead":                 {[]string{nodePool, strings.Replace(hosted, "T12:", "T13:", 1)}, Unseen, Arrived},
+		"a server whose clock is ahead":                 {[]string{nodePool, strings.Replace(hostedCluster, "T12:", "T13:", 1)}, Unseen, Arrived},
 		"a release that the operator blocks":            {[]string{nodePool, upgraded(`{type: Progressing, status: "False", reason: Blocked}`)}, Failed, Failed},
 		"a release that has yet to begin":               {[]string{nodePool, upgraded(`{type: Progressing, status: "True"}`)}, Underway, Underway},
 		"a tag that the status has as a digest":         {[]string{nodePool, upgraded(`{type: Progressing, status: "False", reason: AsExpected}`)}, Unseen, Arrived},
 		"an error from before the edit":                 {[]string{nodePool, upgraded(`{type: ReconciliationSucceeded, status: "False", lastTransitionTime: "2026-09-19T12:00:00Z"}`)}, Unseen, Arrived},
 		"an instance group":                             {[]string{machinePool, group("a, b")}, Unseen, Arrived},
 		"an instance group that reports its generation": {[]string{machinePool, strings.Replace(group("a"), "status: {}", "status: {observedGeneration: 2}", 1)}, Arrived, Arrived},
-		"an old edit":                                   {[]string{nodePool, strings.Replace(hosted, "T12:", "T11:", 1)}, Arrived, Arrived},
+		"an old edit":                                   {[]string{nodePool, strings.Replace(hostedCluster, "T12:", "T11:", 1)}, Arrived, Arrived},
 	} {
 		var tracer Tracer
 		assert.Equal(t, c.first, stageAt(t, &tracer, 0, c.objects...), name)

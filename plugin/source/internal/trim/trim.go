@@ -4,7 +4,6 @@ package trim
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -118,7 +117,7 @@ func shortSecretValue(secret *model.Object, field, key string, value model.Value
 	if strings.HasPrefix(secretType, "helm.sh/") || secretType == "kubernetes.io/service-account-token" {
 		return "", true
 	}
-	_, ofPool := secret.Annotation(nodepool.AnnotationNodePool)
+	_, ofPool := secret.Annotation(wellknown.NodePoolAnnotation)
 	if !ofPool || field != "data" || len(value.Text()) < payload.Short {
 		return "", false
 	}

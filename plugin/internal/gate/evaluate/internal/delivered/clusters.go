@@ -28,7 +28,7 @@ func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
 	deletions := newDeletions(in, pools)
 	var out []verdict.Pool
 	for _, o := range scope.Outcomes() {
-		isCluster := o.GroupKind == manifest.Cluster || o.GroupKind == manifest.HostedCluster
+		isCluster := o.GroupKind == model.ClusterKind || o.GroupKind == manifest.HostedCluster
 		if !isCluster || hasVerdict[o.Reference] || !isReported(in.Mgmt, o) {
 			continue
 		}
@@ -85,7 +85,7 @@ func hasTopology(scope *pipeline.Scope, cluster model.Reference) bool {
 // hasNodePools also finds the NodePools that have no verdict because the user did not select them.
 func hasNodePools(scope *pipeline.Scope, cluster model.Reference) bool {
 	for dependent := range scope.Dependencies().Users(cluster) {
-		if dependent.GroupKind == manifest.NodePool && scope.Outcome(dependent) != nil {
+		if dependent.GroupKind == model.NodePoolKind && scope.Outcome(dependent) != nil {
 			return true
 		}
 	}

@@ -5,10 +5,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
@@ -26,7 +26,7 @@ func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 		switch {
 		case !syncplan.MayDelete(outcome), !isReported(mgmt, outcome):
 			continue
-		case outcome.GroupKind == manifest.NodePool && len(outcome.Desired) == 0: // One that is recreated has a verdict.
+		case outcome.GroupKind == model.NodePoolKind && len(outcome.Desired) == 0: // One that is recreated has a verdict.
 			out = append(out, verdict.OfNodePool(removedNodePool(outcome), mgmt.Desired, mgmt.Base))
 		case kinds.RoleOf(outcome.GroupKind) == kinds.Machine:
 			out = append(out, newVerdict(outcome))

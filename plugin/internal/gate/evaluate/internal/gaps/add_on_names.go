@@ -102,7 +102,7 @@ func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neede
 // HyperShift gives its nodes. It returns nothing for other objects.
 func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs []model.Reference) {
 	gk := o.GroupKind()
-	if gk == manifest.NodePool || gk == manifest.HostedCluster {
+	if gk == model.NodePoolKind || gk == manifest.HostedCluster {
 		refs = lists.Filter(kinds.NodeContent(o), func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap })
 	}
 	if kinds.HasMachines(gk, machineKinds) && manifest.CanDeleteNamespace(o.Namespace) {

@@ -62,7 +62,7 @@ func (f *finder) configUsesOfRenderedPools() (uses []configUse) {
 		}
 	}
 	for _, o := range f.change.Unaffected {
-		if gk := o.GroupKind(); gk == manifest.NodePool || gk == manifest.HostedCluster {
+		if gk := o.GroupKind(); gk == model.NodePoolKind || gk == manifest.HostedCluster {
 			uses = append(uses, lists.Map(kinds.NodeContent(o), func(ref model.Reference) configUse { return configUse{Reference: ref} })...)
 		}
 	}
@@ -73,7 +73,7 @@ func (f *finder) configUsesOfRenderedPools() (uses []configUse) {
 func (f *finder) configUsesOfGeneratedPools(appSet *target.Unit) (uses []configUse) {
 	withMachines := lists.Filter(appSet.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
 	for _, o := range lists.FlatMap(withMachines, render.PossibleObjects) {
-		if gk := o.GroupKind(); gk != manifest.NodePool && gk != manifest.HostedCluster {
+		if gk := o.GroupKind(); gk != model.NodePoolKind && gk != manifest.HostedCluster {
 			continue
 		}
 		for _, ref := range kinds.NodeContent(o.Object.Object) {

@@ -18,7 +18,7 @@ import (
 // Pools need an object if they refer to it, or if the HelmRelease or other unit that delivers them reads it.
 func (f *finder) poolsDependOn(g Gap, link kinds.Link) bool {
 	switch {
-	case link.Kind == manifest.CRD.Kind:
+	case link.Kind == model.CRDKind.Kind:
 		return f.poolsNeedCRD(g, link.Name)
 	case link == render.ClusterSecretsLink: // An ApplicationSet may generate pools for each Argo CD cluster.
 		return f.isReadForPools(g.Unit, func(ref model.Reference) bool { return ref == render.ClusterSecrets })

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // FindingPosition returns the line that the user edited to cause a finding. If the API server refuses a field
@@ -53,7 +52,7 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 	toLocate := map[model.ObjectRef]*rollout.Rollout{}
 	for i := range pools {
 		r := &pools[i]
-		pointsAtManifest := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind
+		pointsAtManifest := len(r.Because) == 0 || r.Kind == model.NodePoolKind.Kind
 		causedByChange := !r.UnderWay // a rollout that had already begun has no edit to point at
 		if pointsAtManifest && r.Why != "" && causedByChange {
 			toLocate[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r

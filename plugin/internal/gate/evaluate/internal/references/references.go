@@ -28,7 +28,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -119,7 +118,7 @@ func hasGeneratedReferences(o *model.Object) bool {
 	if o.Kind == "MachineSet" {
 		return o.Find("metadata", "ownerReferences").Exists()
 	}
-	return o.GroupKind() == manifest.Cluster && o.Find("spec", "topology").Exists()
+	return o.GroupKind() == model.ClusterKind && o.Find("spec", "topology").Exists()
 }
 
 // isBeingDeleted reports whether an object is, or may be, deleted, by itself or with its Cluster.
@@ -128,7 +127,7 @@ func (c *checker) isBeingDeleted(o *model.Object) bool {
 		return true
 	}
 
-	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: c.clusters().Of(o)}
+	cluster := model.Reference{GroupKind: model.ClusterKind, Namespace: o.Namespace, Name: c.clusters().Of(o)}
 	return isRemoved(c.Mgmt.Scope.Outcome(o.Reference())) || isRemoved(c.Mgmt.Scope.Outcome(cluster))
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -33,7 +32,7 @@ func evaluateNodePools(in Input) ([]predict.Change, model.Result) {
 // checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
 // is written, without what the base or an API server adds.
 func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model.Result) {
-	if len(mgmt.Written.List(manifest.NodePool, "")) == 0 {
+	if len(mgmt.Written.List(model.NodePoolKind, "")) == 0 {
 		return found
 	}
 
@@ -45,7 +44,7 @@ func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model
 		}
 		return o
 	})
-	pools := lists.Filter(written.List(manifest.NodePool, ""), mgmt.ShouldReport)
+	pools := lists.Filter(written.List(model.NodePoolKind, ""), mgmt.ShouldReport)
 
 	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: now})
 	for _, o := range pools {

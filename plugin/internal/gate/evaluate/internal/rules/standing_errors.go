@@ -151,9 +151,9 @@ type clusterKey struct{ namespace, name string }
 
 func clusterOf(o *model.Object) (_ clusterKey, found bool) {
 	switch o.Kind {
-	case manifest.Cluster.Kind, manifest.HostedCluster.Kind:
+	case model.ClusterKind.Kind, manifest.HostedCluster.Kind:
 		return clusterKey{o.Namespace, o.Name}, true
-	case manifest.NodePool.Kind, "MachineDeployment", "MachinePool":
+	case model.NodePoolKind.Kind, "MachineDeployment", "MachinePool":
 		name := o.Find("spec", "clusterName").Text()
 		return clusterKey{o.Namespace, name}, name != ""
 	}

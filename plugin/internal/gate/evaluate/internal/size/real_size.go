@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -76,7 +75,7 @@ func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, max
 // countComesFromManifest reports whether the verdict's number of machines comes from a manifest, and not
 // from observed machines.
 func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
-	if r.Kind == manifest.Cluster.Kind || isHosted(r) {
+	if r.Kind == model.ClusterKind.Kind || isHosted(r) {
 		return false // A whole Cluster has no replicas field, and that of a hosted control plane counts pods.
 	}
 	for _, written := range []*int{before.replicas().Count(), after.replicas().Count()} {
@@ -93,7 +92,7 @@ func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
 func (s *Reader) sizeMayDrift(r *rollout.Rollout, state size) bool {
 	if o := s.mgmt.OutcomeOfPool(r); o != nil && o.IgnoresSize() {
 		// If Flux or Argo CD ignores replicas in a Cluster, they are taken to be those of its workers.
-		isInTopology := !hasOwnObject(r) && r.Kind != manifest.NodePool.Kind
+		isInTopology := !hasOwnObject(r) && r.Kind != model.NodePoolKind.Kind
 		isWorkerEntry := r.Pool != ""
 		return !isInTopology || isWorkerEntry
 	}

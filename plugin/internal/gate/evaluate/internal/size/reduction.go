@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // compareSizes finds the edit that removes machines from a pool, if the pool has the size that the base states:
@@ -100,7 +99,7 @@ func (s size) upperBound(current *int) *int {
 	switch {
 	case current != nil:
 		return current
-	case declaresNoSize && s.object.Kind == manifest.NodePool.Kind:
+	case declaresNoSize && s.object.Kind == model.NodePoolKind.Kind:
 		return new(0) // That is the default of a NodePool.
 	}
 	return s.maximum()

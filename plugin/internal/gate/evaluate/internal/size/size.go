@@ -27,7 +27,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -105,7 +104,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 	switch {
 	case o == nil:
 		return size{}
-	case r.Kind == manifest.NodePool.Kind:
+	case r.Kind == model.NodePoolKind.Kind:
 		return size{object: o, scaling: poolspec.ScalingOf(o, find), running: o.Find("status", "replicas").Count()}
 	case hasOwnObject(r):
 		return size{object: o, scaling: poolspec.ScalingOf(o, find)}

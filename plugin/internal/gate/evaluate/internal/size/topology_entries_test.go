@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestTopologyEntriesAgreeWithASearch(t *testing.T) {
@@ -27,7 +26,7 @@ spec:
       machinePools: [{name: web, replicas: %[1]d5}]
 `, i+1))
 		require.NoError(t, err)
-		clusters = append(clusters, snapshot.List(manifest.Cluster, "")...)
+		clusters = append(clusters, snapshot.List(model.ClusterKind, "")...)
 	}
 	require.Len(t, clusters, 3)
 	pools := []rollout.Rollout{

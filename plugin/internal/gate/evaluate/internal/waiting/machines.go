@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -104,9 +103,9 @@ func (c machineCounter) largestSize(e approval.Entry, side objectsByName) int {
 
 	var scaling poolspec.Scaling
 	switch {
-	case definition == nil, kind == manifest.Cluster.Kind:
+	case definition == nil, kind == model.ClusterKind.Kind:
 		return 0
-	case definition.Kind == manifest.Cluster.Kind:
+	case definition.Kind == model.ClusterKind.Kind:
 		entry := rollout.Rollout{Kind: kind, Pool: topologyPool}.TopologyEntry(definition)
 		scaling = poolspec.ScalingOfEntry(definition, kind, entry, find)
 	default:

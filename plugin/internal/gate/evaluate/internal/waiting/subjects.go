@@ -125,7 +125,7 @@ func (x *subjectIndex) syncOfMergedDeletion(e approval.Entry, namespace string) 
 		}
 		all = append(all, syncOfHeadUnit(u))
 	}
-	for _, kind := range []string{manifest.Cluster.Kind, manifest.HostedCluster.Kind} {
+	for _, kind := range []string{model.ClusterKind.Kind, manifest.HostedCluster.Kind} {
 		if cluster, found := x.find(x.head, model.ObjectRef{Kind: kind, Namespace: namespace, Name: approval.OwnerOf(e)}, e.Target); found {
 			return syncOfHeadUnit(cluster.Unit), true
 		}
