@@ -38,7 +38,7 @@ func (p *Pool) checkNewMachines() []model.Finding {
 // pool does not grow with the fleet.
 func (p *Pool) newMachineInputs() *model.Snapshot {
 	objects := append(lists.Map(p.templateRefs(), p.resolveRef), p.Object)
-	objects = append(objects, p.input.List(model.GroupKind{Group: "apps", Kind: "Deployment"}, "")...) // They show the controllers' releases.
+	objects = append(objects, p.input.List(model.DeploymentKind, "")...) // They show the controllers' releases.
 	if p.cluster != nil {
 		objects = append(objects, withoutTopology(p.cluster), p.controlPlane(), p.resolveRef(p.cluster.Get("spec", "infrastructureRef")))
 	}

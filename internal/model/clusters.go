@@ -27,7 +27,7 @@ func ClassOf(cluster *Object) Reference {
 	topology := cluster.Get("spec", "topology")
 	ref := topology.Get("classRef")
 	return Reference{
-		GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"},
+		ClusterClassKind,
 		cmp.Or(ref.Get("namespace").Text(), topology.Get("classNamespace").Text(), cluster.Namespace),
 		cmp.Or(ref.Get("name").Text(), topology.Get("class").Text()),
 	}

@@ -34,11 +34,11 @@ type ObjectRef struct {
 }
 
 // Key identifies the object whatever its API version. It is zero for nil.
-func (r *ObjectRef) Key() ObjectRef {
-	if r == nil {
+func (a *ObjectRef) Key() ObjectRef {
+	if a == nil {
 		return ObjectRef{}
 	}
-	return ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}
+	return ObjectRef{Kind: a.Kind, Namespace: a.Namespace, Name: a.Name}
 }
 
 // Position is a place in a file; Line and Column count from 1, zero means

@@ -64,7 +64,7 @@ func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 	filesWithKind := lists.Set(g.ManifestsWith(kind.Kind, kind.Group))
 	mayBeGenerated := kind == manifest.ConfigMap // a configMapGenerator does not name the kind
-	showsFluxVersion := func(n *node) bool { return kind == deployment && n.installsFluxChart() }
+	showsFluxVersion := func(n *node) bool { return kind == model.DeploymentKind && n.installsFluxChart() }
 	if len(filesWithKind) == 0 && !mayBeGenerated && !slices.ContainsFunc(g.activeNodes(), showsFluxVersion) {
 		return nil
 	}

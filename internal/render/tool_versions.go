@@ -23,10 +23,7 @@ import (
 // of its release before them.
 var argoCDComponents = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
 
-var (
-	deployment    = model.GroupKind{Group: "apps", Kind: "Deployment"}
-	workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, deployment}
-)
+var workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, model.DeploymentKind}
 
 // InstallsFluxChart recognizes Flux's community chart by its name, because no file in git has its Deployments.
 // A release for a workload cluster does not count.
@@ -251,7 +248,7 @@ func (g *Graph) catalogNodes(t tool) (nodes []*node) {
 	}
 	hasFluxChart := slices.ContainsFunc(g.activeNodes(), (*node).installsFluxChart)
 	for _, kind := range workloadKinds {
-		mayBeInChart := hasFluxChart && kind == deployment
+		mayBeInChart := hasFluxChart && kind == model.DeploymentKind
 		if !mayBeInChart && len(g.ManifestsWith(kind.Kind, t.keyword)) == 0 {
 			continue
 		}

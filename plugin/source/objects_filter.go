@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -30,7 +29,7 @@ func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool 
 	if gk := o.GroupKind(); gk != model.DeploymentKind && gk != install.JobKind {
 		return false
 	}
-	return kinds(model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}) && install.InstallsController(o)
+	return kinds(model.ClusterctlProviderKind) && install.InstallsController(o)
 }
 
 // memoizeKinds caches the answers of a kind filter, since many objects have few kinds.

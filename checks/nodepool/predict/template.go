@@ -103,7 +103,7 @@ func (s templateSettings) differFrom(other templateSettings) nodepool.Answer {
 	return out
 }
 
-// isAtOrBelow does not take an empty parent for the whole object, because a path may be a key that the user wrote.
+// isAtOrBelow is like model.IsAtOrBelow, but an empty parent matches only itself, because a user's key may be empty.
 func isAtOrBelow(path, parent string) bool {
 	return path == parent || parent != "" && model.IsAtOrBelow(path, parent)
 }

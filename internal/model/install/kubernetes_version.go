@@ -40,7 +40,7 @@ func SameControlPlaneVersion(a, b *model.Object) bool {
 // topology may generate one. It is zero for other objects.
 func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
-	case model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}:
+	case model.KubeadmControlPlaneKind:
 		return version.ParseOrZero(o.Find("spec", "version").Text())
 	case model.ClusterKind:
 		return version.ParseOrZero(o.Find("spec", "topology", "version").Text())

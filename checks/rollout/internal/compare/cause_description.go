@@ -104,7 +104,8 @@ func patchesUsingVariable(class *model.Object, title, name string) []string {
 func usesVariable(v model.Value, name string, templateUse *regexp.Regexp) bool {
 	return v.Any(func(key string, field model.Value) bool {
 		refersToIt := key == "variable" && strings.HasPrefix(field.Text()+".", name+".")
-		return refersToIt || key != "" && templateUse.MatchString(field.Text())
+		isField := key != "" // A patch has no templates in its lists.
+		return refersToIt || isField && templateUse.MatchString(field.Text())
 	})
 }
 

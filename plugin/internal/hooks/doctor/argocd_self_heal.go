@@ -112,5 +112,8 @@ func hasNullInValuesObject(app *model.Object) bool {
 // hasNullField reports whether a map at any depth has a null value. A merge patch keeps a null that is
 // an item of a list.
 func hasNullField(value model.Value) bool {
-	return value.Any(func(key string, field model.Value) bool { return key != "" && field.Null() })
+	return value.Any(func(key string, field model.Value) bool {
+		isInMap := key != ""
+		return isInMap && field.Null()
+	})
 }

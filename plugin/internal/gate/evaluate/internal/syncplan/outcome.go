@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// LastManifest is the object as it will be, or else as it was.
+// LastManifest is the object as it will be, or else as it was. Of several definitions, the rules read the first.
 func LastManifest(o *apply.Outcome) *model.Object {
 	return cmp.Or(lists.First(o.Desired), lists.First(o.Old))
 }
