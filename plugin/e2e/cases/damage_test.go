@@ -194,7 +194,7 @@ func (r failingRun) fileDamages(t *testing.T, dir string, args []string) []damag
 
 // These cases passed with some damage, so they do not depend on the sample.
 func TestDamageOfKnownCases(t *testing.T) {
-	known := []string{"np-leftover-baseline-any-pool-a", "render-hash-named", "chart-semver"}
+	known := []string{"np-leftover-baseline-any-pool-a", "render-hash-named", "chart-semver", "gate-scale-down-encrypted-beside-sibling"}
 	tried := 0
 	for _, runs := range failingRuns(t) {
 		for _, r := range runs {

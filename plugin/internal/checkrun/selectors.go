@@ -8,6 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -37,7 +40,8 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 	})
 	// A new version of a controller may roll pools whose manifests do not change.
 	changedControllers := advisory.Changed(evaluation.Findings)
-	if len(excluded)+len(changedControllers) == 0 {
+	resized := withHiddenSizeEdit(input.reported.change)
+	if len(excluded)+len(changedControllers)+len(resized) == 0 {
 		return nil, nil // The selectors hide nothing.
 	}
 
@@ -59,7 +63,7 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		}
 		choices := lists.FlatMap(slices.DeleteFunc(slices.Clone(allObjects), isGenerated), s.Choices)
 		how := unknownNameAdvice(s.Value, choices)
-		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, allObjects), evaluate.Change.Title), changedControllers)
+		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, allObjects), evaluate.Change.Title), changedControllers, resized)
 		switch {
 		case len(hiddenChanges) == 0: // Only objects such as health checks change, so the note is enough.
 		case req.VerdictsOnly:
@@ -70,6 +74,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		notes = append(notes, model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
 	return notes, nil
+}
+
+// withHiddenSizeEdit names the objects with new ciphertext in replicas. They look unchanged, so no evaluate.Change lists them.
+func withHiddenSizeEdit(change *pipeline.Change) []string {
+	outcomes := lists.FlatMap(change.Scopes, (*pipeline.Scope).Outcomes)
+	edited := lists.Filter(outcomes, func(o *apply.Outcome) bool { return len(o.HiddenReplicaFields) > 0 })
+	return lists.Map(edited, func(o *apply.Outcome) string { return wording.Object(o.Kind, o.Namespace, o.Name) })
 }
 
 // generatedByHyperShift returns a test for the objects that HyperShift makes from NodePools and
