@@ -73,21 +73,6 @@ type Remote struct {
 	Local map[string]string
 	// Cluster is what charts can learn about the cluster.
 	Cluster Cluster
-	// OnSecretField, if set, gets the texts of NoteSecretFields, which may call it concurrently.
-	OnSecretField func(text string)
-}
-
-// NoteSecretFields reports the text of each field of an object that got a value of a Secret, or one that the
-// user gave. It must be called before anything is downloaded from that text.
-func NoteSecretFields(g *Graph, o *model.Object) {
-	if g.Remote == nil || g.Remote.OnSecretField == nil {
-		return
-	}
-	for _, used := range o.Placeholders {
-		if _, isGiven := g.Variables[used.Name]; isGiven || used.Secret {
-			g.Remote.OnSecretField(used.Default)
-		}
-	}
 }
 
 // Input is one revision with what to render in it. Paths are relative to the tree.

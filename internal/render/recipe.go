@@ -59,7 +59,6 @@ func (r *Recipe) FillVariables() {
 				continue
 			}
 			o.Object = variables.Scope{Given: g.Variables, Secret: g.Secret}.Fill(o.Object)
-			NoteSecretFields(g, o.Object)
 		}
 	})
 }

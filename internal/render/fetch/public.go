@@ -3,23 +3,34 @@ package fetch
 import (
 	"errors"
 	"slices"
+	"strings"
 )
 
 // PublicHosts lets charts, artifacts and files come from hosts that are not allowed, as --fetch-public
 // does. Such a host is contacted like one that a redirect names: over HTTPS, at a public address, and
 // without a login.
 type PublicHosts struct {
-	// UncommittedInput names a source of values that the author of a change cannot read in git, such as --set.
-	// Unless it is empty, no host is admitted, because a chart can disguise such a value in a URL, as with b64enc.
-	UncommittedInput string
-	// HasSecret reports whether a URL, a chart's name or a version has a value of a Secret, or one that the
-	// user gave for a variable.
-	HasSecret func(text string) bool
+	// IsCommitted reports whether a file of the checked commit has a text. A new host gets no other, because a
+	// chart can put whatever it reads into an address, such as a password that the CI job has decrypted:
+	//
+	//	repoURL: https://charts.example.com/{{ .Values.password | b64enc }}
+	IsCommitted func(text string) bool
 }
 
 // address is what a manifest gives to locate a chart, an artifact or a file. Unlike a request, it may
 // contain credentials. It is empty for a git repository.
 type address struct{ url, name, version string }
+
+// isSpelledOut reports whether each part of the address is committed, apart from what rendering adds: the
+// scheme of a registry, the mark of a range, and the default versions.
+func (a address) isSpelledOut(isCommitted func(text string) bool) bool {
+	version := strings.TrimPrefix(a.version, semverPrefix)
+	if version == "*" || version == "latest" {
+		version = ""
+	}
+	isUncommitted := func(text string) bool { return text != "" && !isCommitted(text) }
+	return !slices.ContainsFunc([]string{strings.TrimPrefix(a.url, "oci://"), a.name, version}, isUncommitted)
+}
 
 // checkHost refuses a host that is neither allowed nor admitted by Options.Public. The transport checks
 // the scheme and the IP addresses.
@@ -35,10 +46,10 @@ func (c *Client) checkHost(host string, a address) error {
 		return nil
 	case public == nil, c.options.Strict, isGit:
 		return &hostError{host, notAllowed}
-	case public.UncommittedInput != "":
-		return &hostError{host, notAllowed + ", and --fetch-public has no effect together with " + public.UncommittedInput}
-	case u == nil, u.User != nil, slices.ContainsFunc([]string{a.url, a.name, a.version}, public.HasSecret):
-		return &hostError{host, notAllowed + ", and --fetch-public sends no login and no value of a Secret, set or setFrom"}
+	case u == nil, u.User != nil:
+		return &hostError{host, notAllowed + ", and --fetch-public sends no login"}
+	case !a.isSpelledOut(public.IsCommitted):
+		return &hostError{host, notAllowed + ", and --fetch-public needs a URL, chart and version that a committed file spells out"}
 	}
 	return nil
 }

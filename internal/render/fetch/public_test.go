@@ -13,10 +13,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// publicClient is a client of --fetch-public, for which the word password is the value of a Secret.
+// publicClient is a client of --fetch-public, whose commit has every text without the word password.
 func (n *internet) publicClient(t *testing.T, allowed ...string) *Client {
 	c := n.client(t, allowed...)
-	c.options.Public = &PublicHosts{HasSecret: func(text string) bool { return strings.Contains(text, password) }}
+	c.options.Public = &PublicHosts{IsCommitted: func(text string) bool { return !strings.Contains(text, password) }}
 	return c
 }
 
@@ -76,10 +76,9 @@ func TestPublicHostThatNeedsALoginMustBeAllowed(t *testing.T) {
 }
 
 func TestPublicHostsAreRefused(t *testing.T) {
-	const sendsNoSecret = "sends no login and no value of a Secret"
+	const sendsNoLogin, sendsNoSecret = "sends no login", "that a committed file spells out"
 	for _, tc := range []struct {
 		name, url, version, resolvesTo string
-		uncommittedInput               string
 		strict                         bool
 		want                           string
 	}{
@@ -87,10 +86,9 @@ func TestPublicHostsAreRefused(t *testing.T) {
 		{name: "a private address", url: pages, resolvesTo: privateAddress, want: "not public"},
 		{name: "a registry on loopback", url: "oci://127.0.0.1:5000/charts", want: "not public"},
 		{name: "strict wins", url: pages, strict: true, want: "is not allowed; if"},
-		{name: "uncommitted values", url: pages, uncommittedInput: "--set", want: "no effect together with --set"},
-		{name: "a login in the URL", url: "https://a:b@pages.example.com", want: sendsNoSecret},
-		{name: "a token as the user", url: "https://a@pages.example.com", want: sendsNoSecret},
-		{name: "an alias for a URL with a login", url: "@stored", want: sendsNoSecret},
+		{name: "a login in the URL", url: "https://a:b@pages.example.com", want: sendsNoLogin},
+		{name: "a token as the user", url: "https://a@pages.example.com", want: sendsNoLogin},
+		{name: "an alias for a URL with a login", url: "@stored", want: sendsNoLogin},
 		{name: "a secret in the host", url: "https://" + password + ".example.com", want: sendsNoSecret},
 		{name: "a secret in the query", url: pages + "?key=" + password, want: sendsNoSecret},
 		{name: "a secret as the tag", url: registryURL, version: password, want: sendsNoSecret},
@@ -107,7 +105,7 @@ func TestPublicHostsAreRefused(t *testing.T) {
 					return []string{privateAddress}
 				}
 				c := n.publicClient(t)
-				c.options.Strict, c.options.Public.UncommittedInput = tc.strict, tc.uncommittedInput
+				c.options.Strict = tc.strict
 
 				err := chartError(t, c, tc.url, tc.version)
 
@@ -117,6 +115,16 @@ func TestPublicHostsAreRefused(t *testing.T) {
 				assert.Empty(t, c.Admitted())
 			})
 		}
+	}
+}
+
+func TestWhatRenderingAddsToAnAddressNeedNotBeCommitted(t *testing.T) {
+	isCommitted := func(text string) bool {
+		return strings.Contains("{repoURL: r.example.com/charts, chart: pool, semver: 1.x}", text)
+	}
+	for version, want := range map[string]bool{"": true, "*": true, "latest": true, "semver:1.x": true, "semver:2.x": false, "1.0.0": false} {
+		a := address{url: "oci://r.example.com/charts", name: "pool", version: version}
+		assert.Equal(t, want, a.isSpelledOut(isCommitted), version)
 	}
 }
 

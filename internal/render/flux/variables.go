@@ -140,7 +140,6 @@ func (p *postBuild) step(g *render.Graph) render.Step {
 			o.Object = scope.Fill(o.Object)
 			p.markUncertainFields(o)
 			p.concealSecrets(g, o)
-			render.NoteSecretFields(g, o.Object)
 		}
 		p.addToDigestsOf(out.Gaps)
 	}

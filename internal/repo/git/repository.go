@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
@@ -27,6 +28,17 @@ func (r Repository) Commit(ctx context.Context, ref string) string {
 }
 
 func (r Repository) hasCommit(ctx context.Context, ref string) bool { return r.Commit(ctx, ref) != "" }
+
+// HeadHasText reports whether a file of the commit HEAD, in or below Dir, contains a text of one line. The text may
+// be secret, so git gets it on standard input, which no list of processes shows.
+func (r Repository) HeadHasText(ctx context.Context, text string) bool {
+	if strings.ContainsFunc(text, unicode.IsControl) { // git takes each line for an alternative.
+		return false
+	}
+	cmd := Command(ctx, r.Dir, "grep", "--quiet", "--fixed-strings", "--no-recurse-submodules", "-f", "-", "HEAD", "--")
+	cmd.Stdin = strings.NewReader(text)
+	return cmd.Run() == nil
+}
 
 // Shallow reports whether the clone lacks older commits.
 func (r Repository) Shallow(ctx context.Context) bool {

@@ -1,6 +1,7 @@
 package git
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -88,4 +89,24 @@ func TestMergeBase(t *testing.T) {
 	run(t, r, "checkout -q --orphan other", commit+"unrelated")
 	_, err = r.MergeBase(t.Context(), "master", "")
 	require.ErrorContains(t, err, "no commit in common")
+}
+
+func TestHeadHasText(t *testing.T) {
+	r := repository(t)
+	write := func(name, text string) {
+		require.NoError(t, os.WriteFile(filepath.Join(r.Dir, name), []byte(text), 0o600))
+	}
+	assert.False(t, r.HeadHasText(t.Context(), "url"), "there is no commit")
+	write("committed.yaml", "url: https://charts.example.com\r\nflag: --all\r\n")
+	run(t, r, "add .", commit+"one")
+	write("staged.yaml", "staged")
+	run(t, r, "add .", "config grep.patternType perl")
+	write("committed.yaml", "edited")
+
+	for text, want := range map[string]bool{
+		"https://charts.example.com": true, "--all": true,
+		"staged": false, "edited": false, "committed": false, "URL": false, "https.*": false, "password\nurl": false, "url\x00password": false,
+	} {
+		assert.Equal(t, want, r.HeadHasText(t.Context(), text), "%q", text)
+	}
 }

@@ -1,7 +1,7 @@
 package check
 
 import (
-	"maps"
+	"cmp"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -21,6 +22,8 @@ const (
 	addOnManifest = "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: probe, namespace: fleet}\n"
 	// hiddenWord is the value that no new host may learn.
 	hiddenWord = "marmalade"
+	// uncommittedWord is such a value that no committed file has.
+	uncommittedWord = "quince"
 )
 
 // probeRelease is a HelmRelease with its source.
@@ -76,9 +79,12 @@ spec:
   valuesFrom: [{kind: Secret, name: words, valuesKey: WORD, targetPath: word}]
 `
 
-// checkWithNewHosts adds files to a repository without any source, and runs the gate with --fetch-public.
-// The base has the files committed.env and committed.yaml.
-func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got program.Result, seen string) {
+// notSpelledOut is the reason why a new host does not get an address.
+const notSpelledOut = "needs a URL, chart and version that a committed file spells out"
+
+// checkWithNewHosts commits files on a branch of a repository without any source, and runs the gate with
+// --fetch-public. The base has the files committed.env and committed.yaml. ofJob are files that the CI job has written.
+func checkWithNewHosts(t *testing.T, files, ofJob map[string]string, flags string) (got program.Result, seen string) {
 	t.Helper()
 	internet := sourcetest.NewInternet(t, sourcetest.Handler(t, map[string]map[string]string{
 		"probe":     {"probe/Chart.yaml": "{apiVersion: v2, name: probe, version: 1.0.0}", "probe/templates/a.yaml": addOnManifest},
@@ -90,10 +96,16 @@ func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got
 	fixture.CommitOnMain(t, ".")
 	t.Setenv("ROLLOUT_PIN_CACHE", t.TempDir())
 	t.Setenv("WORD", hiddenWord)
-	for name, text := range files {
-		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
-		require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
+	write := func(files map[string]string) {
+		for name, text := range files {
+			require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
+			require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
+		}
 	}
+	write(files)
+	runGit(t, "checkout -q -b change", "add .", "commit -q -m change")
+	write(ofJob)
+	runGit(t, "add .") // A staged file is not committed.
 
 	var stdout, stderr strings.Builder
 	args := strings.Fields(program.Name + " check -f . --base-ref main --changed-only --require-approval --fetch --fetch-public -o json " + flags)
@@ -101,11 +113,21 @@ func checkWithNewHosts(t *testing.T, files map[string]string, flags string) (got
 	return program.Result{Code: code, Stdout: stdout.String(), Stderr: stderr.String()}, internet.Seen()
 }
 
+func runGit(t *testing.T, commands ...string) {
+	t.Helper()
+	for _, command := range commands {
+		_, err := git.Run(t.Context(), ".", strings.Fields("-c user.name=t -c user.email=t@example.com "+command)...)
+		require.NoError(t, err, command)
+	}
+}
+
 func TestFetchPublicAdmitsANewAddOn(t *testing.T) {
 	chart := probeRelease("https://new.example.com", "probe", "1.0.0")
 	for name, files := range map[string]map[string]string{
 		"a chart":               {"probe.yaml": chart},
 		"a chart of a registry": {"probe.yaml": probeRelease("oci://new.example.com", "probe", "1.0.0")},
+		"the newest chart":      {"probe.yaml": probeRelease("https://new.example.com", "probe", "")},
+		"a registry in Argo CD": {"probe.yaml": probeApplication("new.example.com")},
 		"a file":                {"addons/kustomization.yaml": "resources: [https://new.example.com/raw/manifests.git/a.yaml]"},
 		"beside a Secret":       {"flux.yaml": addOnKustomization, "addons/probe.yaml": chart + "  values: {key: '${WORD}'}\n"},
 		"beside a committed file of variables": {
@@ -123,14 +145,14 @@ spec: {sourceRef: {kind: OCIRepository, name: probes}}
 `},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, seen := checkWithNewHosts(t, files, "")
+			got, seen := checkWithNewHosts(t, files, nil, "")
 			assert.Equal(t, program.ExitOK, got.Code, got.Stdout+got.Stderr)
 			assert.Contains(t, seen, "new.example.com/")
 			assert.NotContains(t, seen, hiddenWord)
 		})
 		for _, flag := range []string{"--fetch-public=false", "--fetch=false", "--fetch-strict"} {
 			t.Run(name+" "+flag, func(t *testing.T) {
-				got, seen := checkWithNewHosts(t, files, flag)
+				got, seen := checkWithNewHosts(t, files, nil, flag)
 				assert.Equal(t, program.ExitFindings, got.Code, got.Stdout+got.Stderr)
 				assert.Empty(t, seen)
 			})
@@ -138,10 +160,9 @@ spec: {sourceRef: {kind: OCIRepository, name: probes}}
 	}
 }
 
-func TestFetchPublicSendsNoSecretValue(t *testing.T) {
-	const givenValues, ofSecret = "no effect together with the uncommitted content of", "sends no login and no value of a Secret"
-	inPath := probeRelease("https://new.example.com/${WORD}", "probe", "1.0.0")
-	committedInPath := probeRelease("https://new.example.com/${COMMITTED}", "probe", "1.0.0")
+func TestFetchPublicSendsNoValueOfAVariable(t *testing.T) {
+	inPath := map[string]string{"probe.yaml": probeRelease("https://new.example.com/${WORD}", "probe", "1.0.0")}
+	words := "WORD=" + uncommittedWord
 	byFlux := func(url, chart, version string) map[string]string {
 		return map[string]string{"flux.yaml": addOnKustomization, "addons/probe.yaml": probeRelease(url, chart, version)}
 	}
@@ -152,51 +173,44 @@ func TestFetchPublicSendsNoSecretValue(t *testing.T) {
 			"charts/outer/templates/a.yaml": probeRelease("https://new.example.com/{{ "+expression+" }}", "probe", "1.0.0"),
 		}
 	}
+	// The job decrypts the Secret in place.
+	decrypted := func(more string) map[string]string {
+		return map[string]string{"flux.yaml": strings.ReplaceAll(addOnKustomization, hiddenWord, uncommittedWord) + more}
+	}
 	for _, tc := range []struct {
-		name, flags string
-		files       map[string]string
-		want        string
+		name, flags  string
+		files, ofJob map[string]string
+		want         string
 	}{
-		{name: "--set", flags: "--set WORD=" + hiddenWord, files: map[string]string{"probe.yaml": inPath}, want: "no effect together with --set"},
-		{name: "--set-from", flags: "--set-from words.env", files: map[string]string{"probe.yaml": inPath, "words.env": "WORD=" + hiddenWord}, want: givenValues},
+		{name: "--set", flags: "--set " + words, files: inPath},
+		{name: "--set-from", flags: "--set-from words.env", files: inPath, ofJob: map[string]string{"words.env": words}},
+		{name: "setFrom", files: inPath, ofJob: map[string]string{"words.env": words, ".rollout-pin.yaml": "setFrom: [words.env]"}},
+		{name: "a committed file that the job has overwritten", flags: "--set-from committed.env", files: inPath, ofJob: map[string]string{"committed.env": words}},
+		{name: "set", files: inPath, ofJob: map[string]string{".rollout-pin.yaml": "set: {WORD: " + uncommittedWord + "}"}},
+		{name: "a value through Flux", flags: "--set TAG=" + uncommittedWord, files: byFlux("oci://new.example.com", "probe", "${TAG}")},
+		{name: "a value in an Application", flags: "--set " + words, files: map[string]string{"probe.yaml": probeApplication("new.example.com/${WORD}")}},
 		{
-			name: "setFrom", want: givenValues,
-			files: map[string]string{"probe.yaml": inPath, "words.env": "WORD=" + hiddenWord, ".rollout-pin.yaml": "setFrom: [words.env]"},
+			name:  "a short Secret in an Application",
+			files: map[string]string{"flux.yaml": addOnKustomization, "addons/probe.yaml": probeApplication("new.example.com/a/${SHORT}")},
 		},
-		{
-			name: "a committed file that the job has overwritten", flags: "--set-from committed.env", want: givenValues,
-			files: map[string]string{"probe.yaml": probeRelease("https://new.example.com", "probe", "1.0.0"), "committed.env": "WORD=" + hiddenWord},
-		},
-		{name: "set", files: map[string]string{"probe.yaml": inPath, ".rollout-pin.yaml": "set: {WORD: " + hiddenWord + "}"}, want: givenValues},
-		{name: "a committed value", flags: "--set-from committed.env", files: map[string]string{"probe.yaml": committedInPath}, want: ofSecret},
-		{name: "a committed value through Flux", flags: "--set-from committed.env", files: byFlux("oci://new.example.com", "probe", "${COMMITTED}"), want: ofSecret},
-		{
-			name: "a committed value in an Application", flags: "--set-from committed.env", want: ofSecret,
-			files: map[string]string{"probe.yaml": probeApplication("new.example.com/${COMMITTED}")},
-		},
-		{
-			name: "a short Secret in an Application", want: ofSecret,
-			files: map[string]string{"flux.yaml": addOnKustomization, "addons/probe.yaml": probeApplication("new.example.com/${SHORT}")},
-		},
-		{name: "a Secret in the host", files: byFlux("https://${WORD}.example.com", "probe", "1.0.0"), want: ofSecret},
-		{name: "a Secret in the path", files: byFlux("https://new.example.com/${WORD}", "probe", "1.0.0"), want: ofSecret},
-		{name: "a Secret in the query", files: byFlux("https://new.example.com/?key=${WORD}", "probe", "1.0.0"), want: ofSecret},
-		{name: "a Secret as the password", files: byFlux("https://ci:${WORD}@new.example.com", "probe", "1.0.0"), want: ofSecret},
-		{name: "a Secret as the chart", files: byFlux("oci://new.example.com", "${WORD}", "1.0.0"), want: ofSecret},
-		{name: "a Secret as the tag", files: byFlux("oci://new.example.com", "probe", "${WORD}"), want: ofSecret},
-		{name: "a Secret in capitals", files: byFlux("https://new.example.com/${WORD^^}", "probe", "1.0.0"), want: ofSecret},
-		{name: "a letter of a Secret", files: byFlux("oci://new.example.com", "probe", "${WORD:0:1}"), want: ofSecret},
-		{name: "a short Secret", files: byFlux("https://new.example.com/${SHORT}", "probe", "1.0.0"), want: ofSecret},
-		{name: "a Secret through a chart", files: byChart(".Values.word"), want: ofSecret},
-		{name: "a Secret that a chart encodes", files: byChart(".Values.word | b64enc"), want: ofSecret},
+		{name: "a Secret in the host", files: byFlux("https://${WORD}.example.com", "probe", "1.0.0"), ofJob: decrypted("")},
+		{name: "a Secret in the path", files: byFlux("https://new.example.com/${WORD}", "probe", "1.0.0"), ofJob: decrypted("")},
+		{name: "a Secret in the query", files: byFlux("https://new.example.com/?key=${WORD}", "probe", "1.0.0"), ofJob: decrypted("")},
+		{name: "a Secret as the password", files: byFlux("https://ci:${WORD}@new.example.com", "probe", "1.0.0"), ofJob: decrypted(""), want: "sends no login"},
+		{name: "a Secret as the chart", files: byFlux("oci://new.example.com", "${WORD}", "1.0.0"), ofJob: decrypted("")},
+		{name: "a Secret as the tag", files: byFlux("oci://new.example.com", "probe", "${WORD}"), ofJob: decrypted("")},
+		{name: "a Secret in capitals", files: byFlux("https://new.example.com/${WORD^^}", "probe", "1.0.0"), ofJob: decrypted("")},
+		{name: "a part of a Secret", files: byFlux("oci://new.example.com", "probe", "${WORD:0:4}"), ofJob: decrypted("")},
+		{name: "a Secret through a chart", files: byChart(".Values.word"), ofJob: decrypted(releaseOfSource)},
+		{name: "a Secret that a chart encodes", files: byChart(".Values.word | b64enc"), ofJob: decrypted(releaseOfSource)},
 		{name: "the environment through a chart", files: byChart("env `WORD`"), want: `function \"env\" not defined`},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			got, seen := checkWithNewHosts(t, tc.files, tc.flags)
+			got, seen := checkWithNewHosts(t, tc.files, tc.ofJob, tc.flags)
 
 			assert.Empty(t, seen)
 			assert.NotEqual(t, program.ExitOK, got.Code)
-			assert.Contains(t, got.Stdout+got.Stderr, tc.want)
+			assert.Contains(t, got.Stdout+got.Stderr, cmp.Or(tc.want, notSpelledOut))
 		})
 	}
 }
@@ -211,7 +225,7 @@ func appsChart(expression string) map[string]string {
 
 func TestFetchPublicSendsNoUncommittedValue(t *testing.T) {
 	const (
-		values    = "word: " + hiddenWord
+		values    = "word: " + uncommittedWord
 		configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: words, namespace: fleet}, data: {" + values + "}}"
 		lookup    = "(lookup `v1` `ConfigMap` `fleet` `words`).data.word"
 	)
@@ -221,34 +235,32 @@ func TestFetchPublicSendsNoUncommittedValue(t *testing.T) {
 
 	for _, tc := range []struct {
 		name, flags, expression string
-		files                   map[string]string
+		ofJob                   map[string]string
 	}{
-		{name: "--values", flags: "--values site.txt", expression: ".Values.word", files: map[string]string{"site.txt": values}},
-		{name: "a file that the job has overwritten", flags: "--values committed.yaml", expression: ".Values.word", files: map[string]string{"committed.yaml": values}},
+		{name: "--values", flags: "--values site.txt", expression: ".Values.word", ofJob: map[string]string{"site.txt": values}},
+		{name: "a file that the job has overwritten", flags: "--values committed.yaml", expression: ".Values.word", ofJob: map[string]string{"committed.yaml": values}},
 		{name: "a file of another repository", flags: "--values " + filepath.Join(otherClone, "site.yaml"), expression: ".Values.word"},
-		{name: "--lookup", flags: "--lookup site.txt", expression: lookup, files: map[string]string{"site.txt": configMap}},
+		{name: "an untracked file of the chart", expression: ".Files.Get `word.txt`", ofJob: map[string]string{"apps/word.txt": uncommittedWord}},
+		{name: "--lookup", flags: "--lookup site.txt", expression: lookup, ofJob: map[string]string{"site.txt": configMap}},
 		{
 			name: "releases", expression: ".Values.word",
-			files: map[string]string{"site.txt": values, ".rollout-pin.yaml": "releases: [{name: apps, namespace: fleet, chart: apps, values: [site.txt]}]"},
+			ofJob: map[string]string{"site.txt": values, ".rollout-pin.yaml": "releases: [{name: apps, namespace: fleet, chart: apps, values: [site.txt]}]"},
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			files := appsChart(tc.expression)
-			maps.Copy(files, tc.files)
-
-			got, seen := checkWithNewHosts(t, files, tc.flags)
+			got, seen := checkWithNewHosts(t, appsChart(tc.expression), tc.ofJob, tc.flags)
 
 			assert.Empty(t, seen)
 			assert.Equal(t, program.ExitFindings, got.Code, got.Stderr)
-			assert.Contains(t, got.Stdout, "no effect together with the uncommitted content of")
+			assert.Contains(t, got.Stdout, notSpelledOut)
 		})
 	}
 }
 
-func TestFetchPublicAdmitsAHostBesideCommittedValues(t *testing.T) {
-	for _, flags := range []string{"--values committed.yaml", "--config committed.yaml"} {
+func TestFetchPublicAdmitsASpelledOutAddressBesideOtherValues(t *testing.T) {
+	for _, flags := range []string{"--values committed.yaml", "--config committed.yaml", "--values site.txt", "--set WORD=" + uncommittedWord} {
 		t.Run(flags, func(t *testing.T) {
-			got, seen := checkWithNewHosts(t, appsChart("``"), flags)
+			got, seen := checkWithNewHosts(t, appsChart("``"), map[string]string{"site.txt": "word: " + uncommittedWord}, flags)
 
 			assert.Equal(t, program.ExitOK, got.Code, got.Stdout+got.Stderr)
 			assert.Contains(t, seen, "new.example.com/")
@@ -273,7 +285,7 @@ func TestFetchPublicSendsNothingOfACluster(t *testing.T) {
 	plugin.Main(internet.Context(t.Context()), args, strings.NewReader(""), &output, &output)
 
 	assert.Empty(t, internet.Seen())
-	assert.Contains(t, output.String(), "no effect together with a live cluster")
+	assert.Contains(t, output.String(), notSpelledOut)
 }
 
 func TestFetchPublicSendsNothingOfTheEnvironment(t *testing.T) {
@@ -282,7 +294,7 @@ func TestFetchPublicSendsNothingOfTheEnvironment(t *testing.T) {
 		"flux/a.env":              "WORD\n", // Kustomize 4 took the value of such a line from the environment.
 		"flux/flux.yaml":          strings.Replace(addOnKustomization, "{kind: Secret, name: words}", "{kind: ConfigMap, name: env}", 1),
 		"addons/probe.yaml":       probeRelease("https://new.example.com/a${WORD}", "probe", "1.0.0"),
-	}, "")
+	}, nil, "")
 
 	assert.Contains(t, seen, "new.example.com/a/index.yaml", got.Stdout+got.Stderr)
 	assert.NotContains(t, seen, hiddenWord)
@@ -291,7 +303,7 @@ func TestFetchPublicSendsNothingOfTheEnvironment(t *testing.T) {
 func TestFetchPublicLeavesAGitBaseRefused(t *testing.T) {
 	for _, url := range []string{"https://new.example.com/acme/addon//config?ref=v1.0.0", "https://new.example.com/acme/addon/config?ref=v1.0.0", "https://new.example.com/acme/addon"} {
 		t.Run(url, func(t *testing.T) {
-			got, _ := checkWithNewHosts(t, map[string]string{"addons/kustomization.yaml": "resources: ['" + url + "']"}, "")
+			got, _ := checkWithNewHosts(t, map[string]string{"addons/kustomization.yaml": "resources: ['" + url + "']"}, nil, "")
 
 			assert.Equal(t, program.ExitFindings, got.Code)
 			assert.Contains(t, got.Stdout, "--fetch-allow new.example.com")

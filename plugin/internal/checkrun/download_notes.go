@@ -80,22 +80,6 @@ func resolutionNote(r fetch.Resolution) string {
 type downloadLog struct {
 	mu      sync.Mutex
 	request *Request
-	// secretFields has the fields that were made from a value of a Secret, or from one that the user gave.
-	// Masking finds only the former, and neither a very short value nor a part such as ${TOKEN:0:8}.
-	secretFields sync.Map
-}
-
-// noteSecretField drops the scheme of a registry, because Argo CD adds it to a repoURL that has none.
-func (l *downloadLog) noteSecretField(text string) {
-	l.secretFields.Store(strings.TrimPrefix(text, "oci://"), true)
-}
-
-// hasSecret reports whether a text has such a value, among those that rendering has used so far.
-func (l *downloadLog) hasSecret(text string) bool {
-	_, isSecretField := l.secretFields.Load(strings.TrimPrefix(text, "oci://"))
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return text != "" && (isSecretField || l.request.Mask(text) != text)
 }
 
 func (l *downloadLog) printWaiting(source string) {

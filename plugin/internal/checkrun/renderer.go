@@ -58,7 +58,7 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	}
 	log := &downloadLog{request: r.Request}
 	fetching.OnSlowDownload = log.printWaiting
-	fetching.Public = r.publicHosts(ctx, chartCluster, log)
+	fetching.Public = r.publicHosts(ctx)
 	options.Conceal = log.synchronized(options.Conceal)
 	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
 		fetching.Progress = r.Log
@@ -66,9 +66,6 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	client := fetch.New(fetching)
 
 	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolvedSources, Cluster: chartCluster}
-	if fetching.Public != nil {
-		options.Remote.OnSecretField = log.noteSecretField
-	}
 	return renderer{options: options, downloads: client}, nil
 }
 

@@ -105,7 +105,7 @@ func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "allow --fetch to contact this host too\n"+
 		"For example, give charts.example.com or *.example.com.")
 	fs.BoolVar(&f.renderInput.FetchPublic, "fetch-public", false, "allow --fetch to download charts, artifacts and files from any public HTTPS host\n"+
-		"Such a host gets no login. This flag has no effect on git sources, or together with --fetch-strict or values from outside the commit, such as --set, an uncommitted values file or a live cluster.")
+		"Such a host gets no login, and only a URL, chart and version that a file of HEAD spells out. This flag has no effect on git sources, or together with --fetch-strict.")
 	fs.BoolVar(&f.renderInput.FetchStrict, "fetch-strict", false, "follow referrals only to hosts that are allowed\n"+
 		"This covers redirects, token services and chart indexes. A host is allowed if your manifests already used it, or --fetch-allow names it.")
 	fs.StringArrayVar(&f.renderInput.Sources, "source", nil, "read a git or chart repository from a local copy, as URL=PATH")

@@ -65,7 +65,7 @@ func (r *Report) newHostsNote() string {
 	}
 	hosts := lists.SortedUnique(lists.FlatMap(commits, func(c Commit) []string { return c.NewHosts }))
 	return plural.Count(len(commits), "commit") + " began to download from a new host (" + lists.JoinAtMost(hosts, maxUnits) + "). " +
-		"A job with --fetch-public gets public charts, artifacts and files from a new host. For any other source, first merge the setting fetchAllow."
+		"A job with --fetch-public gets public charts, artifacts and files from a new host, if the commit spells out their addresses. For any other source, first merge the setting fetchAllow."
 }
 
 // falseBlocksNote says how many commits may have been blocked by a false alarm. It comes before any advice to require
