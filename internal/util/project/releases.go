@@ -28,10 +28,11 @@ var Releases = []Release{
 	{"v0.19.0", "7c92a468fce5d602d2a8b18ea4ba8d3ee3dc7beb"},
 	{"v0.20.0", "e73701401c86bc1335b8139b5f2720d72fb26fd5"},
 	{"v0.21.0", "5372ac1c53be0d03c2ff3279a89edb289e24b524"},
+	{"v0.22.0", "9fcaeae49977fecb4f6b0fe9470c6702c81cedd1"},
 }
 
 // Development is the version of every build after the last release.
-const Development = "v0.22.0-dev"
+const Development = "v0.23.0-dev"
 
 // CurrentVersion is the version that the linker set, the tag that `go install` recorded, or Development.
 func CurrentVersion() string {
