@@ -16,7 +16,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo help test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers management-cluster drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo help check test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers management-cluster drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 ##@ Build and install
 
@@ -61,6 +61,10 @@ test-unit:
 # Finds compile errors in all tests, including those below hack.
 test-compile:
 	@hack/test.sh compile
+
+# Compiles all tests, and runs the end-to-end tests that need only Go. Run it after each merge.
+check: test-compile
+	@hack/test.sh e2e
 
 # Every test that needs only Go, all cases among them. Sweeps take a sample, unless you ask for all:
 #   make test ROLLOUT_PIN_SAMPLE=all

@@ -3,6 +3,7 @@
 #
 #   hack/test.sh compile       compiles all tests, including those below hack, and runs none
 #   hack/test.sh go            the tests that need only Go
+#   hack/test.sh e2e           those of them that are below plugin/e2e
 #   hack/test.sh integration   the tests with real components, which it builds first
 #   hack/test.sh stage NAME    one stage of those, if the environment names the components
 #
@@ -51,12 +52,12 @@ compile_tests() {
   return $status
 }
 
-test_go() {
+test_go() { # test_go PATTERN [FLAG...]
   echo "==> Tests that need only Go"
   pin_times_of_repository
   local packages
-  packages=$(go list ./... | grep -vxF $(go list -f '-e {{.ImportPath}}' "${server_packages[@]}" $(packages_with_only_integration_tests)))
-  ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 90m -skip '^TestIntegration' "$@" $packages
+  packages=$(go list "$1" | grep -vxF $(go list -f '-e {{.ImportPath}}' "${server_packages[@]}" $(packages_with_only_integration_tests)))
+  ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 90m -skip '^TestIntegration' "${@:2}" $packages
 }
 
 test_integration() {
@@ -118,11 +119,12 @@ test_stage() { # test_stage NAME [FLAG...]
 
 case ${1:-} in
 compile) compile_tests ;;
-go) test_go "${@:2}" ;;
+go) test_go ./... "${@:2}" ;;
+e2e) test_go ./plugin/e2e/... "${@:2}" ;;
 integration) test_integration "${@:2}" ;;
 stage) test_stage "${@:2}" ;;
 *)
-  echo "usage: test.sh compile|go|integration|stage NAME [FLAG...]" >&2
+  echo "usage: test.sh compile|go|e2e|integration|stage NAME [FLAG...]" >&2
   exit 2
   ;;
 esac
