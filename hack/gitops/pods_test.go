@@ -26,7 +26,6 @@ import (
 // A new workload needs a test in which the kubelet of this package runs it.
 func TestEveryShippedWorkloadRuns(t *testing.T) {
 	tested := []string{
-		"argocd/cmp/repo-server-patch.yaml",         // Argo CD's own program; the plugin's command reads no cluster
 		"argocd/rollout-pin/clusters/hook/job.yaml", // argocd_engine_test.go
 		"fleet/cluster/job.yaml",                    // fleet_test.go
 		"fleet/cluster/merge.yaml",                  // fleet_test.go

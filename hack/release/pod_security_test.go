@@ -88,10 +88,6 @@ func TestShippedPodsAreAdmittedAsRestricted(t *testing.T) {
 	for _, shipped := range shippedPods(t) {
 		t.Run(shipped.file, func(t *testing.T) {
 			pod := shipped.pod
-			if shipped.file == sidecarPatch {
-				// Argo CD's own Deployment has these volumes.
-				pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: "var-files"}, corev1.Volume{Name: "plugins"})
-			}
 			out, err := admit(t, pod)
 			require.NoError(t, err, out)
 
@@ -104,11 +100,9 @@ func TestShippedPodsAreAdmittedAsRestricted(t *testing.T) {
 	}
 }
 
-const sidecarPatch = "argocd/cmp/repo-server-patch.yaml"
-
 // OpenShift's restricted-v2 refuses a user ID outside the range of the namespace.
 func TestOnlyPodsWithOtherImagesChooseAUser(t *testing.T) {
-	withOtherImages := []string{sidecarPatch, "fleet/cluster/job.yaml", "fleet/cluster/merge.yaml"}
+	withOtherImages := []string{"fleet/cluster/job.yaml", "fleet/cluster/merge.yaml"}
 	for _, shipped := range shippedPods(t) {
 		text, err := os.ReadFile(filepath.Join("../../gitops", shipped.file))
 		require.NoError(t, err)
