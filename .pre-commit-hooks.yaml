@@ -44,11 +44,21 @@
       set -- "$@" "$arg"
     done
 
-    # The first commit has no base.
-    base="--base none"
-    if git rev-parse --quiet --verify HEAD >/dev/null; then base="--base-ref HEAD --changed-only"; fi
+    # Before a push, and with --from-ref, the change is already committed. The first commit has no base.
+    case " $*" in
+    *" --base-ref"*) set -- --changed-only "$@" ;;
+    *)
+      if [ -n "${PRE_COMMIT_FROM_REF:-}" ]; then
+        set -- --base-ref "$PRE_COMMIT_FROM_REF...HEAD" --changed-only "$@"
+      elif git rev-parse --quiet --verify HEAD >/dev/null; then
+        set -- --base-ref HEAD --changed-only "$@"
+      else
+        set -- --base none "$@"
+      fi
+      ;;
+    esac
     cd "$copy/tree"
-    kubectl-rollout_pin check $base --no-rollout "$@"' --
+    kubectl-rollout_pin check --no-rollout "$@"' --
   language: golang
   always_run: true
   pass_filenames: false
