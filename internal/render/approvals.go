@@ -60,6 +60,11 @@ func (r *Recipe) addIdentityToApproval() {
 	r.Approval().Add(r.node.id.Key(), DestinationOf(r.Definition().Object))
 }
 
+// addRevisionToApproval is for a unit whose inputs are unknown. Any edit then changes the unit, and ends its approval.
+func (r *Recipe) addRevisionToApproval() {
+	r.Approval().Add(r.node.id.Key(), r.node.destination, r.Graph.revisionDigest())
+}
+
 // RecordField records a part of the unit's Flux or Argo CD object, without some of its keys. The
 // approval digest gets it with secret values left out, while the digest that detects changes sees those too.
 func (r *Recipe) RecordField(v model.Value, except ...string) {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -29,7 +30,9 @@ func (g *Graph) prefetch(nodes []*node) {
 }
 
 func downloadInParallel(downloads []func()) {
-	parallel.Each(fetch.ParallelDownloads, downloads, func(_ int, download func()) { download() })
+	parallel.Each(fetch.ParallelDownloads, downloads, func(_ int, download func()) {
+		_ = panics.Catch(download) // The unit asks for the content again, and reports any failure.
+	})
 }
 
 // IsExcluded reports whether the user has declared that the unit need not be downloaded.

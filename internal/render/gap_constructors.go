@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // A Gap is a part of the manifests that could not be rendered, and so may hide a rollout. If its advice is
@@ -91,6 +92,9 @@ func (e *RemoteError) orLocalCopy() string {
 
 // UnavailableGap describes a source or chart that could not be downloaded.
 func UnavailableGap(err error) Gap {
+	if crash, ok := errors.AsType[*panics.Error](err); ok {
+		return panicGap(crash)
+	}
 	remote, ok := errors.AsType[*RemoteError](err)
 	if !ok {
 		return UnsupportedGap(err.Error())

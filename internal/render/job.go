@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // Job renders one unit, such as a HelmRelease or Kustomization. Planning has already listed its steps
@@ -43,16 +44,22 @@ func (j *Job) Render() *Output {
 		return j.output
 	}
 
+	// A panic passes through the caches, so none of them keeps its result.
+	if err := panics.Catch(j.renderWithCaches); err != nil {
+		j.output = &Output{Gaps: []Gap{panicGap(err)}}
+		j.output.finish(j.Graph.Namespace, j.state.ChangeDigest())
+	}
+	j.steps, j.cacheKeyInputs = nil, nil // frees what the planner loaded
+	return j.output
+}
+
+func (j *Job) renderWithCaches() {
 	keyBeforeLookups := j.cacheKey()
 	j.output = j.cachedOutput(keyBeforeLookups)
-
 	if j.lookupResults != nil {
 		j.renderUntilLookupsMatch()
 	}
-
 	j.storeSummary(keyBeforeLookups)
-	j.steps, j.cacheKeyInputs = nil, nil // frees what the planner loaded
-	return j.output
 }
 
 // renderUntilLookupsMatch replaces a cached output from a revision in which `lookup` finds other objects,

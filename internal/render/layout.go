@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // discoverUnits plans the charts, kustomizations and manifests that a scan of the files finds, without
@@ -89,12 +90,16 @@ func (g *Graph) isKustomizeComponent(file string) bool {
 }
 
 func (g *Graph) planDiscovered(c discover.Candidate) []*node {
-	var nodes []*node
-	for _, r := range g.Planner.Layout(g, c) {
-		r.Seal()
-		nodes = append(nodes, r.node)
+	var recipes []*Recipe
+	if err := panics.Catch(func() { recipes = g.Planner.Layout(g, c) }); err != nil {
+		r := g.NewRecipe(c)
+		r.inputFiles = []string{c.File}
+		if discover.IsMarker(c.File) {
+			r.owned.folder = path.Dir(c.File)
+		}
+		recipes = []*Recipe{r.afterPanic(err)}
 	}
-	return nodes
+	return lists.Map(recipes, func(r *Recipe) *node { return r.Seal().node })
 }
 
 // NewRecipe starts the recipe of a discovered unit.

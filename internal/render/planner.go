@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -42,6 +43,13 @@ func (g *Graph) planAll(nodes []*node) {
 // steps in a Recipe, and seals that into the node's Job, which can be run later.
 func (g *Graph) plan(n *node) {
 	r := g.recipeFor(n)
+	if err := panics.Catch(r.planDefinition); err != nil {
+		r.afterPanic(err).Seal()
+	}
+}
+
+func (r *Recipe) planDefinition() {
+	g, n := r.Graph, r.node
 	r.isIgnored = g.Ignored(n.definition.Origin.File)
 	n.sources.postponed = nil
 	r.addIdentityToApproval() // so that an approval matches no other unit or cluster

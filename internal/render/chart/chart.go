@@ -1,9 +1,12 @@
 package chart
 
 import (
+	"sync"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 )
 
 // Values are Helm values.
@@ -56,6 +59,16 @@ type Chart struct {
 	localMachineKeys func() *valuesfile.Chart
 	// controllerKeys returns the value keys of a chart that installs a controller of machines, or else nil.
 	controllerKeys func() *valuesfile.Chart
+}
+
+// loadOnce makes a Load. It turns a panic into an error, because the search for pools loads charts outside of any step.
+func loadOnce(load func() (*helm.Chart, error)) func() (*helm.Chart, error) {
+	return sync.OnceValues(func() (loaded *helm.Chart, err error) {
+		if crash := panics.Catch(func() { loaded, err = load() }); crash != nil {
+			return nil, crash
+		}
+		return loaded, err
+	})
 }
 
 // IsUnrelated reports whether all of the chart is available, and none of its texts names a machine kind.

@@ -87,9 +87,9 @@ func (l *localChart) scanTexts() {
 // setFunctions connects the methods below to the Chart, and caches the results of the costly ones.
 func (l *localChart) setFunctions() {
 	c := l.chart
-	c.Load = sync.OnceValues(l.load)
+	c.Load = loadOnce(l.load)
 	if l.hasLockFile() {
-		c.loadLocked = sync.OnceValues(l.loadLocked)
+		c.loadLocked = loadOnce(l.loadLocked)
 	}
 	c.downloads = l.downloads
 	c.anyTextMatches = l.anyTextMatches

@@ -101,7 +101,7 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 	}
 	return render.OncePerRenderer(g, sharedChartKey(id), func() *Chart {
 		c := &Chart{
-			Load:            sync.OnceValues(load),
+			Load:            loadOnce(load),
 			downloads:       sync.OnceValues(archiveDigest),
 			anyTextMatches:  anyTextMayMatch,
 			isUnrelated:     sync.OnceValue(isUnrelatedToMachines),

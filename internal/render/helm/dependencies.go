@@ -16,6 +16,7 @@ import (
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/panics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -38,7 +39,7 @@ func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir s
 	missing := missingDependencies(c, l.followsStaleLock)
 	parallel.Each(len(missing), missing, func(_ int, d Dependency) {
 		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
-			_, _ = remote(ctx, d)
+			_ = panics.Catch(func() { _, _ = remote(ctx, d) })
 		}
 	})
 	for _, d := range missing {

@@ -174,7 +174,9 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()
 		for _, d := range documents {
-			if skipHooks && d.GetAnnotations()[wellknown.HelmHookAnnotation] != "" {
+			// GetAnnotations would panic on a list. The next step reports such metadata.
+			hook, _ := d.Pipe(yaml.GetAnnotation(wellknown.HelmHookAnnotation))
+			if skipHooks && yaml.GetValue(hook) != "" {
 				continue
 			}
 			annotateErr := d.PipeE(yaml.SetAnnotation(konfig.HelmGeneratedAnnotation, "true"))

@@ -29,30 +29,32 @@ func (p *Plan) editEntries() []*editEntry {
 		return p.cachedEditEntries
 	}
 
+	var entries []*editEntry
 	for _, l := range p.layers {
 		for _, item := range slices.Concat(l.field("patches").Items(), l.field("patchesJson6902").Items()) {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.patchEntry(l, item))
+			entries = append(entries, p.patchEntry(l, item))
 		}
 		for _, item := range l.field("patchesStrategicMerge").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.mergePatchEntry(l, item, item))
+			entries = append(entries, p.mergePatchEntry(l, item, item))
 		}
 		for _, item := range l.field("replacements").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.replacementEntry(l, item))
+			entries = append(entries, p.replacementEntry(l, item))
 		}
 		for _, item := range l.field("transformers").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.transformerEntry(l, item))
+			entries = append(entries, p.transformerEntry(l, item))
 		}
 		for _, item := range l.field("replicas").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.replicasEntry(l, item))
+			entries = append(entries, p.replicasEntry(l, item))
 		}
 		for _, item := range l.field("configMapGenerator").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.generatorEntry(l, item, manifest.ConfigMap.Kind))
+			entries = append(entries, p.generatorEntry(l, item, manifest.ConfigMap.Kind))
 		}
 		for _, item := range l.field("secretGenerator").Items() {
-			p.cachedEditEntries = append(p.cachedEditEntries, p.generatorEntry(l, item, manifest.Secret.Kind))
+			entries = append(entries, p.generatorEntry(l, item, manifest.Secret.Kind))
 		}
 	}
-	return p.cachedEditEntries
+	p.cachedEditEntries = entries
+	return entries
 }
 
 // editEntry is an item of a list in a kustomization, such as one of patches.
@@ -99,16 +101,18 @@ func (p *Plan) mergePatchEntry(l *layer, item, ref model.Value) *editEntry {
 	entry := &editEntry{layer: l, item: item, ref: ref, separator: "---\n"}
 	documents, _ := kio.FromBytes([]byte(p.textOf(l, ref))) // kustomize reports a patch that does not parse
 	for _, document := range documents {
+		// The getters of kyaml take any node for a mapping, and panic on a list.
+		patch := model.NewValue(document.YNode())
 		text, err := document.String()
-		if err != nil {
+		if err != nil || !patch.IsMap() { // kustomize refuses a JSON patch without a target
 			return &editEntry{layer: l, item: item}
 		}
 
-		group, version := resid.ParseGroupVersion(document.GetApiVersion())
+		group, version := resid.ParseGroupVersion(patch.Find("apiVersion").Text())
 		id := resid.ResId{
-			Gvk:       resid.Gvk{Group: group, Version: version, Kind: document.GetKind()},
-			Name:      document.GetName(),
-			Namespace: document.GetNamespace(),
+			Gvk:       resid.Gvk{Group: group, Version: version, Kind: patch.Find("kind").Text()},
+			Name:      patch.Find("metadata", "name").Text(),
+			Namespace: patch.Find("metadata", "namespace").Text(),
 		}
 		entry.fragments = append(entry.fragments, &editFragment{
 			text:              text,

@@ -9,11 +9,13 @@ type Memo[K comparable, V any] struct {
 }
 
 type cell[V any] struct {
-	once  sync.Once
+	mu    sync.Mutex
+	isSet bool
 	value V
 }
 
-// Get returns the value of key, and calls compute if there is none yet.
+// Get returns the value of key, and calls compute if there is none yet. If compute panics, the key keeps
+// no value. With sync.Once, the next caller would take the zero value for the result.
 func (m *Memo[K, V]) Get(key K, compute func() V) V {
 	m.mu.Lock()
 	c := m.cells[key]
@@ -25,7 +27,12 @@ func (m *Memo[K, V]) Get(key K, compute func() V) V {
 		m.cells[key] = c
 	}
 	m.mu.Unlock()
-	c.once.Do(func() { c.value = compute() })
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.isSet {
+		c.value, c.isSet = compute(), true
+	}
 	return c.value
 }
 
@@ -34,7 +41,7 @@ func (m *Memo[K, V]) DeleteFunc(forget func(V) bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for key, c := range m.cells {
-		if forget(c.value) {
+		if c.isSet && forget(c.value) {
 			delete(m.cells, key)
 		}
 	}

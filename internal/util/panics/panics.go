@@ -13,6 +13,24 @@ const (
 	maxFrames    = 256
 )
 
+// Error stands for a panic, without its value.
+type Error struct{ origin string }
+
+func (e *Error) Error() string {
+	return "an internal error occurred in " + e.origin + ", which is a bug in rollout-pin"
+}
+
+// Catch calls do, and returns an *Error if that panics.
+func Catch(do func()) (err error) {
+	defer func() {
+		if recover() != nil {
+			err = &Error{Origin()}
+		}
+	}()
+	do()
+	return nil
+}
+
 // Origin names the function that panicked. Call it from the deferred function that recovers. For a
 // function of a library, it also names our nearest caller:
 //

@@ -12,7 +12,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -103,22 +102,16 @@ func checkWithNewHosts(t *testing.T, files, ofJob map[string]string, flags strin
 		}
 	}
 	write(files)
-	runGit(t, "checkout -q -b change", "add .", "commit -q -m change")
+	runGit(t, "checkout", "-qb", "change")
+	runGit(t, "add", ".")
+	runGit(t, "commit", "-qm", "change")
 	write(ofJob)
-	runGit(t, "add .") // A staged file is not committed.
+	runGit(t, "add", ".") // A staged file is not committed.
 
 	var stdout, stderr strings.Builder
 	args := strings.Fields(program.Name + " check -f . --base-ref main --changed-only --require-approval --fetch --fetch-public -o json " + flags)
 	code := plugin.Main(internet.Context(t.Context()), args, strings.NewReader(""), &stdout, &stderr)
 	return program.Result{Code: code, Stdout: stdout.String(), Stderr: stderr.String()}, internet.Seen()
-}
-
-func runGit(t *testing.T, commands ...string) {
-	t.Helper()
-	for _, command := range commands {
-		_, err := git.Run(t.Context(), ".", strings.Fields("-c user.name=t -c user.email=t@example.com "+command)...)
-		require.NoError(t, err, command)
-	}
 }
 
 func TestFetchPublicAdmitsANewAddOn(t *testing.T) {

@@ -191,6 +191,12 @@ func validateResourceList(root model.Value) error {
 		if !item.IsMap() {
 			return fmt.Errorf("<stdin>:%d: item %d of the ResourceList is not an object", item.Line(), i)
 		}
+		// kyaml takes these for mappings, and panics on a list.
+		for _, field := range []model.Value{item.Get("metadata"), item.Get("metadata", "annotations"), item.Get("metadata", "labels")} {
+			if field.IsList() {
+				return fmt.Errorf("<stdin>:%d: %s is a list: write it as a map of keys and values", field.Line(), field.Path())
+			}
+		}
 	}
 	return nil
 }

@@ -21,7 +21,12 @@ import (
 // judge compares two folders in txtar format.
 func judge(t *testing.T, before, after string, limits gate.Limits) *evaluate.Result {
 	t.Helper()
-	change, err := pipeline.Compare(pipelinetest.Side(t, after), pipelinetest.Side(t, before), pipeline.Mode{Prune: true})
+	return judgeSides(t, pipelinetest.Side(t, before), pipelinetest.Side(t, after), limits)
+}
+
+func judgeSides(t *testing.T, base, head *pipeline.Side, limits gate.Limits) *evaluate.Result {
+	t.Helper()
+	change, err := pipeline.Compare(head, base, pipeline.Mode{Prune: true})
 	require.NoError(t, err)
 	result, err := evaluate.Run(change, evaluate.Options{
 		Settings: topology.Settings{Profile: topology.CAEP}, Limits: limits, IncludeAffectedClusters: true,
