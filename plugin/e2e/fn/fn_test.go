@@ -102,6 +102,7 @@ func TestFnRefuses(t *testing.T) {
 		"another config":    {resourceList("v1.32.1", "functionConfig: {kind: Other}\n"), "functionConfig must be"},
 		"an alias bomb":     {"kind: ResourceList\na: &a [x,x,x,x,x,x,x,x,x,x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b,*b]\nd: &d [*c,*c,*c,*c,*c,*c,*c,*c,*c,*c]\ne: [*d,*d,*d,*d,*d,*d,*d,*d,*d,*d]\n", "aliases"},
 		"text that is none": {"a: [", "<stdin>"},
+		"a list as a map":   {"kind: ResourceList\nitems:\n- metadata: {annotations: [a]}\n", "<stdin>:3: items[0].metadata.annotations is a list"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errOut := callFn(t, c.in)
