@@ -18,7 +18,16 @@
     mkdir "$copy/tree"
     index=$(git rev-parse --git-path index)
     if [ -f "$index" ]; then cp -p "$index" "$copy/index"; fi
-    GIT_INDEX_FILE=$copy/index git add --update
+    if [ -n "${PRE_COMMIT_FROM_REF:-}" ]; then
+      # Before a push, and with --from-ref, the change is committed, and need not be checked out.
+      head=$(git rev-parse --verify "${PRE_COMMIT_TO_REF:-HEAD}^{commit}")
+      GIT_INDEX_FILE=$copy/index git read-tree "$head"
+      base=$PRE_COMMIT_FROM_REF...HEAD
+      if [ "$head" != "$(git rev-parse HEAD)" ]; then base=$(git merge-base "$PRE_COMMIT_FROM_REF" "$head"); fi
+    else
+      GIT_INDEX_FILE=$copy/index git add --update
+      base=HEAD
+    fi
     GIT_INDEX_FILE=$copy/index git checkout-index --all --prefix="$copy/tree/"
     ln -s "$(git rev-parse --absolute-git-dir)" "$copy/tree/.git"
     if [ -f .gitmodules ]; then
@@ -44,19 +53,12 @@
       set -- "$@" "$arg"
     done
 
-    # Before a push, and with --from-ref, the change is already committed. The first commit has no base.
-    case " $*" in
-    *" --base-ref"*) set -- --changed-only "$@" ;;
-    *)
-      if [ -n "${PRE_COMMIT_FROM_REF:-}" ]; then
-        set -- --base-ref "$PRE_COMMIT_FROM_REF...HEAD" --changed-only "$@"
-      elif git rev-parse --quiet --verify HEAD >/dev/null; then
-        set -- --base-ref HEAD --changed-only "$@"
-      else
-        set -- --base none "$@"
-      fi
-      ;;
-    esac
+    # The first commit has no base. Of two flags --base-ref, the later one wins.
+    if git rev-parse --quiet --verify HEAD >/dev/null; then
+      set -- --base-ref "$base" --changed-only "$@"
+    else
+      case " $*" in *" --base-ref"*) ;; *) set -- --base none "$@" ;; esac
+    fi
     cd "$copy/tree"
     kubectl-rollout_pin check --no-rollout "$@"' --
   language: golang

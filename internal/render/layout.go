@@ -90,10 +90,10 @@ func (g *Graph) isKustomizeComponent(file string) bool {
 }
 
 func (g *Graph) planDiscovered(c discover.Candidate) []*node {
+	r := g.NewRecipe(c)
 	var recipes []*Recipe
-	if err := panics.Catch(func() { recipes = g.Planner.Layout(g, c) }); err != nil {
-		r := g.NewRecipe(c)
-		r.inputFiles = []string{c.File}
+	if err := panics.Catch(func() { recipes = g.Planner.Layout(r, c) }); err != nil {
+		r.inputFiles = lists.Distinct(append(r.inputFiles, c.File))
 		if discover.IsMarker(c.File) {
 			r.owned.folder = path.Dir(c.File)
 		}

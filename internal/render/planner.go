@@ -15,9 +15,9 @@ import (
 type Planner interface {
 	// Kind describes the units that objects of a kind define.
 	Kind(model.GroupKind) Kind
-	// Layout plans the units of a file or folder that discovery found. It starts each recipe
-	// with Graph.NewRecipe.
-	Layout(*Graph, discover.Candidate) []*Recipe
+	// Layout plans the units of a file or folder that discovery found. It fills in the given recipe,
+	// or starts others with Graph.NewRecipe.
+	Layout(*Recipe, discover.Candidate) []*Recipe
 }
 
 // Kind says how to plan the units of one kind of object, such as HelmRelease. Only Plan is required.

@@ -66,8 +66,13 @@ func TestIntegrationPreCommit(t *testing.T) {
 	expect("--base-ref start...HEAD", "rollout/not-allowed")
 	expectWith("--from-ref start --to-ref HEAD", "", "rollout/not-allowed")
 	expectWith("--from-ref start --to-ref HEAD", "--base-ref=HEAD", "Passed")
+	j.must(`"$HOME/bin/kubectl-rollout_pin" approve -f clusters --base-ref start --reason test; git add rollout-approvals`)
+	expectWith("--from-ref start --to-ref HEAD", "", "rollout/not-allowed") // The approval is only staged.
+	j.must("git reset -q --hard; git checkout -q start")
+	expectWith("--from-ref start --to-ref change", "", "rollout/not-allowed")
+	j.must("git checkout -q change")
 	out, err := j.run(`git init -q --bare ../remote.git; git push -q ../remote.git start:refs/heads/zone
-		pre-commit install --hook-type pre-push; git reset -q --hard; sed -i 's/"--base-ref=HEAD"//' .pre-commit-config.yaml
+		pre-commit install --hook-type pre-push
 		PATH=$HOME/bin:$PATH git push ../remote.git HEAD:zone`)
 	require.Error(t, err, out)
 	require.Contains(t, out, "rollout/not-allowed")

@@ -52,11 +52,10 @@ func (Planner) Kind(gk model.GroupKind) render.Kind {
 }
 
 // Layout implements render.Planner.
-func (Planner) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
-	if chart.IsCandidate(g, c) {
-		return chart.Standalone(g, c)
+func (Planner) Layout(r *render.Recipe, c discover.Candidate) []*render.Recipe {
+	if chart.IsCandidate(r.Graph, c) {
+		return chart.Standalone(r.Graph, c)
 	}
-	r := g.NewRecipe(c)
 	layout[c.Kind](r, c.File)
 	return []*render.Recipe{r}
 }

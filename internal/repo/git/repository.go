@@ -35,9 +35,24 @@ func (r Repository) HeadHasText(ctx context.Context, text string) bool {
 	if strings.ContainsFunc(text, unicode.IsControl) { // git takes each line for an alternative.
 		return false
 	}
-	cmd := Command(ctx, r.Dir, "grep", "--quiet", "--fixed-strings", "--no-recurse-submodules", "-f", "-", "HEAD", "--")
-	cmd.Stdin = strings.NewReader(text)
-	return cmd.Run() == nil
+	grep := func(args ...string) (string, error) {
+		cmd := Command(ctx, r.Dir, append([]string{"--literal-pathspecs", "grep", "--fixed-strings", "--no-recurse-submodules", "-f", "-"}, args...)...)
+		cmd.Stdin = strings.NewReader(text)
+		return output(ctx, cmd)
+	}
+	isInHead := func(paths []string) bool {
+		_, err := grep(append([]string{"--quiet", "HEAD", "--"}, paths...)...)
+		return err == nil
+	}
+	if !r.Partial(ctx) {
+		return isInHead(nil)
+	}
+
+	// git gives up at the first file that a partial clone lacks, so search only those that are checked out.
+	const pathsPerCommand = 50
+	checkedOut, _ := grep("--files-with-matches", "--null", "--no-color") // It fails if there are none.
+	paths := strings.FieldsFunc(checkedOut, func(r rune) bool { return r == 0 })
+	return slices.ContainsFunc(slices.Collect(slices.Chunk(paths, pathsPerCommand)), isInHead)
 }
 
 // Shallow reports whether the clone lacks older commits.

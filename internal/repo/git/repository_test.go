@@ -2,9 +2,11 @@ package git
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -109,4 +111,18 @@ func TestHeadHasText(t *testing.T) {
 	} {
 		assert.Equal(t, want, r.HeadHasText(t.Context(), text), "%q", text)
 	}
+}
+
+func TestHeadHasTextInASparsePartialClone(t *testing.T) {
+	upstream := repository(t, "config uploadpack.allowFilter true")
+	require.NoError(t, os.CopyFS(upstream.Dir, fstest.MapFS{"absent/a.yaml": {Data: []byte("other")}, "z.yaml": {Data: []byte("committed")}}))
+	run(t, upstream, "add .", commit+"one")
+	sparse := Repository{Dir: t.TempDir()}
+	out, err := exec.CommandContext(t.Context(), "git", "clone", "--filter=blob:none", "--sparse", "file://"+filepath.ToSlash(upstream.Dir), sparse.Dir).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.NoError(t, os.WriteFile(filepath.Join(sparse.Dir, "z.yaml"), []byte("committed, and then edited"), 0o600))
+
+	assert.True(t, sparse.HeadHasText(t.Context(), "committed"))
+	assert.False(t, sparse.HeadHasText(t.Context(), "edited"))
+	assert.False(t, sparse.HeadHasText(t.Context(), "nowhere"))
 }

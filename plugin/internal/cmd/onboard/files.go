@@ -155,7 +155,7 @@ func (s Setup) gateFlags() string {
 // jobFlags returns the flags of a job that init writes.
 func (s Setup) jobFlags() string { return s.gateFlags() + " --fetch-public" }
 
-const fetchPublicNote = "With --fetch-public, the job downloads charts, artifacts and files from any public HTTPS host that a change names, without logins."
+const fetchPublicNote = "With --fetch-public, the job downloads charts, artifacts and files from any public HTTPS host, without logins, if the commit spells out their addresses."
 
 func createFile(root *os.Root, file File) error {
 	if err := root.MkdirAll(path.Dir(file.Path), 0o755); err != nil {

@@ -43,8 +43,8 @@ func (p faultyPlanner) Kind(gk model.GroupKind) render.Kind {
 	return kind
 }
 
-func (p faultyPlanner) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
-	recipes := p.Planner.Layout(g, c)
+func (p faultyPlanner) Layout(first *render.Recipe, c discover.Candidate) []*render.Recipe {
+	recipes := p.Planner.Layout(first, c)
 	for _, r := range recipes {
 		injectFault(r)
 	}
@@ -85,6 +85,10 @@ func TestAPanicBecomesAGapOfItsUnit(t *testing.T) {
 			{name: "in planning, unrelated", files: web("panic in planning", service), from: "old", to: "new", unrelated: []string{"web"}},
 			{
 				name: "in planning, unrelated but with pools", files: web("panic in planning", strings.ReplaceAll(workers("MachineDeployment", "", "1", "Docker"), "web", "db")),
+				from: "old", to: "new", unrelated: []string{"web"}, wantBlock: true,
+			},
+			{
+				name: "in planning, unrelated but an overlay of pools", files: strings.Replace(web("panic in planning", service), "[all.yaml]", "[../pools.yaml]", 1),
 				from: "old", to: "new", unrelated: []string{"web"}, wantBlock: true,
 			},
 			{name: "in a step, another edit", files: web("panic in a step", service), from: "old", to: "new"},
