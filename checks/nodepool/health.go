@@ -120,7 +120,7 @@ func (p *Pool) waitsByDesign() []health.Hold {
 	anyDeleting := slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Deleting })
 	awaitsDeletion := outdated && !anyDeleting
 	if onDelete && awaitsDeletion {
-		out = append(out, health.OnDeleteHold(p.Object, p.ControlPlaneNamespace))
+		out = append(out, health.OnDeleteHold(p.Object))
 	}
 	return out
 }

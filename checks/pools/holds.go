@@ -104,7 +104,7 @@ func (p *Pool) holdFor(reason string) health.Hold {
 		if reason := p.comparison.manualReplacementReason; reason != "" {
 			return p.manualReplacementHold(reason)
 		}
-		return health.OnDeleteHold(p.Object, p.Namespace)
+		return health.OnDeleteHold(p.Object)
 	case ForHold:
 		return p.deferredUpgradeHold(wellknown.HoldUpgradeSequenceAnnotation, "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology")
 	case ForDefer:

@@ -1,8 +1,8 @@
 package pools
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -27,8 +27,8 @@ var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 	}
 	at := p.Object.Get("spec", "rollout", "strategy", "type")
 	f := p.newFinding(objectField{p.Object, at}, plural.Are(p.outdatedCount(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)")
-	if poolspec.HasMembers(p.Object) { // The rule's own fix is for workers.
-		f.Fix = &model.Fix{Description: p.holdFor(ForDeletion).Advice}
+	if advice := health.AdviceIfOutdatedMustStay(p.health); advice != "" { // The rule's own fix deletes them all.
+		f.Fix = &model.Fix{Description: advice}
 	}
 	out.Report(f)
 }}

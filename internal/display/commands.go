@@ -14,19 +14,21 @@ import (
 // "git fetch" from "git defines the project".
 var subcommands = map[string][]string{
 	"kubectl": {
-		"annotate", "apply", "auth", "config", "create", "delete", "describe", "drain", "edit", "explain", "get",
+		"--kubeconfig", "annotate", "apply", "auth", "config", "create", "delete", "describe", "drain", "edit", "explain", "get",
 		"kustomize", "label", "logs", "patch", "rollout", "rollout-pin", "scale", "uncordon",
 	},
 	"argocd":     {"app", "appset", "proj"},
 	"clusterctl": {"describe", "generate", "get", "move", "upgrade"},
+	"etcdctl":    {"--cacert"},
 	"flux":       {"build", "get", "reconcile", "resume", "rollout-pin", "suspend"},
 	"git":        {"add", "checkout", "diff", "fetch", "lfs", "merge", "rebase", "restore", "revert", "show"},
 	"helm":       {"dependency", "get", "pull", "registry", "repo", "template"},
 	"journalctl": {"-u"},
+	"k0s":        {"etcd"},
 	"kustomize":  {"build"},
 	"make":       {"demo"},
 	"oc":         {"adm", "get"},
-	"talosctl":   {"-n"},
+	"talosctl":   {"-n", "--talosconfig"},
 	"terraform":  {"init", "plan", "show", "test"},
 	"tofu":       {"init", "plan", "show", "test"},
 }
@@ -78,6 +80,9 @@ func quotedLength(text string, room int) int {
 	}
 	return 0
 }
+
+// IsCommand reports whether a line of advice is a command, and no sentence. No sentence begins with a command.
+func IsCommand(line string) bool { return commandLength(line) > 0 }
 
 // commandLength returns the length of the unquoted command with which a text begins, or 0.
 func commandLength(text string) int {

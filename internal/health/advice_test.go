@@ -64,9 +64,7 @@ func TestAdviceFitsTheCause(t *testing.T) {
 		"the input lacks its machine": {aws.objects()[:theMachine+1], "kubectl logs -n capa-system"},
 	} {
 		a, _ := assess(t, health.Clock{}, append(test.objects, provided("infrastructure", "ExampleCluster", "demo", month, nil))...)
-		if a.LastStep != "" {
-			a.Advice = a.Advice[:len(a.Advice)-1]
-		}
+		a.Advice = a.Ending.Within(a.Advice)
 		require.Len(t, a.Advice, 1, name)
 		assert.Contains(t, a.Advice[0], test.says, name)
 		assert.Equal(t, name == "a budget refuses", strings.Contains(a.Advice[0], "Budget"), name)

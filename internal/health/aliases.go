@@ -157,7 +157,8 @@ const MarkedUnhealthy = tree.MarkedUnhealthy
 // IsRoutineEvent reports whether an Event cannot explain a problem.
 func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
 
-// OnDeleteHold describes the wait of a pool with the strategy OnDelete. namespace is that of its Machines.
-func OnDeleteHold(pool *model.Object, namespace string) Hold {
-	return text.OnDeleteHold(pool, namespace)
-}
+// OnDeleteHold describes the wait of a pool with the strategy OnDelete. Assess adds its advice.
+func OnDeleteHold(pool *model.Object) Hold { return text.OnDeleteHold(pool) }
+
+// Ending is the advice that ends an incident. A report must not cut it.
+type Ending = text.Ending

@@ -76,7 +76,7 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Analysis, *otherPools) {
 	found := steps.Find(stepsInput)
 
 	// A hold is a wait by design, such as a pause. The caller knows some, and the steps show others.
-	holds := slices.Clone(in.Holds)
+	holds := text.WithOnDeleteAdvice(t, in.Holds)
 	for _, unmet := range found.HoldSteps {
 		holds = append(holds, text.Hold(t, unmet))
 	}
@@ -137,6 +137,7 @@ func (r *Report) nextSteps(analysis cause.Analysis, diagnosis cause.Diagnosis, p
 	if len(r.actionableBlockers()) > 0 && !r.Deleting() {
 		return r.Advice()
 	}
+	plan.Waits = text.WithOnDeleteAdvice(analysis.Tree, plan.Waits)
 	return append(r.routineWaits(), text.Next(analysis, diagnosis, plan)...)
 }
 
@@ -158,9 +159,13 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		Notes:        text.Notes(analysis, diagnosis),
 		CauseSummary: text.SummarizeCauseWith(analysis, diagnosis, replacement),
 		HidesVersion: analysis.Input.HidesVersion(),
-		LastStep:     cmp.Or(text.AdviceToRemoveHooks(analysis.Tree, diagnosis.Blamed), text.AdviceToReplace(analysis.Tree, replacement)),
+		Ending:       text.AdviceToReplace(analysis.Tree, replacement),
 	}
-	a.Advice = a.withLastStep(a.Advice)
+	if removeHooks := text.AdviceToRemoveHooks(analysis.Tree, diagnosis.Blamed); removeHooks != "" {
+		a.Ending = text.EndWith(removeHooks)
+	}
+	a.Advice = a.Ending.Around(a.Advice)
+	a.LostConnection = analysis.Tree.LostConnection()
 
 	if diagnosis.Blamed != nil && diagnosis.Blamed.IsOverdue() {
 		a.Step = diagnosis.Blamed.Step
@@ -196,6 +201,9 @@ func (o *otherPools) assess(pool *model.Object) steps.OtherPool {
 	o.assessed = append(o.assessed, r)
 
 	other := steps.OtherPool{Since: a.Since, Chain: slices.Clone(r.chain), Advice: a.Advice}
+	if a.Ending.HasSteps() { // The waiting pool would join them into one sentence.
+		other.Advice = []string{text.AdviceToExplainFirst(pool)}
+	}
 	switch a.Health {
 	case Stuck, Degraded:
 		other.State = steps.OtherFailing

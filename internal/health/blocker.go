@@ -100,7 +100,7 @@ func (r *Report) Advice() []string {
 	for _, group := range lists.GroupBy(r.actionableBlockers(), func(b Blocker) string { return b.adviceTemplate }) {
 		advice = append(advice, group[0].Subject()+": "+group[0].advice)
 	}
-	return r.Assessment.withLastStep(advice)
+	return r.Assessment.Ending.Around(advice)
 }
 
 // takeAdviceOfBlockers copies the advice of a better assessment. The blockers themselves stay, as findings quote them.

@@ -58,6 +58,7 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 		a.Health = Unknown
 		a.Since = time.Time{}
 		a.WaitingFor = "its first pool"
+		a.Ending = Ending{}
 		a.Advice = []string{"the cluster itself reports no problem; if it has pools, add them to the input"}
 	case in.Deleting(): // It waits for its finalizers, and not for a pool.
 	case a.Health == Progressing, a.Health == Stuck:

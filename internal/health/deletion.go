@@ -19,3 +19,9 @@ func AdviceAgainstDeleting(in Input, machines ...*model.Object) string {
 	}
 	return ""
 }
+
+// AdviceIfOutdatedMustStay returns the advice for a pool with the strategy OnDelete, or "" if the user may delete
+// any of its outdated Machines.
+func AdviceIfOutdatedMustStay(r *Report) string {
+	return text.AdviceIfOutdatedMustStay(tree.Build(r.forTree(nil)))
+}

@@ -1,7 +1,6 @@
 package health_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -25,27 +24,6 @@ func TestAdviceAgainstDeleting(t *testing.T) {
 			machines := r.Snapshot.Every(model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"})
 
 			assert.Regexp(t, row.want, health.AdviceAgainstDeleting(r.Input, machines...))
-		})
-	}
-}
-
-func TestOnDeleteHasNoCommandForMembers(t *testing.T) {
-	ofEtcd := fields{"template": fields{"metadata": fields{"labels": fields{"rke.cattle.io/etcd-role": "true"}}}}
-	for _, row := range []struct {
-		name, kind  string
-		spec        fields
-		wantCommand bool
-	}{
-		{name: "workers", kind: "MachineDeployment", spec: fields{}, wantCommand: true},
-		{name: "Rancher's members", kind: "MachineDeployment", spec: ofEtcd},
-		{name: "a control plane", kind: "TalosControlPlane", spec: fields{}},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			s := snapshot(t, object(row.kind, "pool", day, fields{}, row.spec, fields{}))
-			advice := health.OnDeleteHold(s.All()[0], "default").Advice
-
-			assert.Equal(t, row.wantCommand, strings.Contains(advice, "kubectl delete"), advice)
-			assert.Equal(t, !row.wantCommand, strings.Contains(advice, "etcd"), advice)
 		})
 	}
 }

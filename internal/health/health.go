@@ -43,9 +43,8 @@ type Assessment struct {
 	// Notes name the status fields that cannot be read, failures that the health does not reflect, and
 	// times that the input lacks.
 	Notes []string
-	// LastStep ends the incident once its cause is gone, such as deleting a failed Machine. Advice ends with it,
-	// and a report must not cut it.
-	LastStep string
+	// Ending is the part of Advice that ends the incident, such as deleting a failed Machine.
+	Ending Ending
 	// RevertNotes are those of Notes that say what remains of a reverted update in place.
 	RevertNotes []string
 
@@ -61,6 +60,8 @@ type Assessment struct {
 	// ProviderFails is true if a provider shows an error, in a condition or an Event, that nothing excuses. Each
 	// retry may renew its time, so it need not ever become overdue.
 	ProviderFails bool
+	// LostConnection is true if Cluster API cannot reach a workload cluster that it has reached before.
+	LostConnection bool
 	// Obstacle blocks a pool that does not fail yet. It may be nil.
 	Obstacle *Obstacle
 	// NeedsWorkloadCluster is true if the cause may lie in the workload cluster, which was not read.
@@ -71,13 +72,6 @@ type Assessment struct {
 	Observations []Observation
 	// Machines are those that the user asked about, which AssessMachine adds.
 	Machines []Machine
-}
-
-func (a Assessment) withLastStep(advice []string) []string {
-	if a.LastStep == "" {
-		return advice
-	}
-	return append(advice, a.LastStep)
 }
 
 // Cause is the first link of the chain.

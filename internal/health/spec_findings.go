@@ -28,7 +28,8 @@ func AddSpecFindings(r *Report, findings []model.Finding, missing []model.Refere
 		message := "check finds " + f.Rule + ": " + chain.Sanitize(f.Message)
 		a.Also = slices.Insert(a.Also, 0, Link{Object: r.Pool, Reason: "FoundByCheck", Message: message})
 		if f.Fix != nil {
-			a.Advice = lists.Distinct(slices.Insert(a.Advice, 0, chain.Sanitize(standaloneFix(f))))
+			// Such a fix is an edit of the spec, so it must follow the warning against that.
+			a.Advice = a.Ending.Around(lists.Distinct(slices.Insert(a.Ending.Within(a.Advice), 0, chain.Sanitize(standaloneFix(f)))))
 		}
 	}
 }

@@ -64,7 +64,7 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 		a.Step = updated.Step
 		a.Chain = updated.Chain
 		a.Also = updated.Also
-		a.Advice, a.LastStep, a.Next = updated.Advice, updated.LastStep, updated.Next
+		a.Advice, a.Ending, a.Next = updated.Advice, updated.Ending, updated.Next
 		r.takeAdviceOfBlockers(refined)
 		a.CauseSummary = updated.CauseSummary
 		a.Wait = updated.Wait
@@ -133,7 +133,7 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 	r.newMachineFailsSilently = false
 	stuckStep := *diagnosis.Blamed
 	fix := text.DrainFix(t, stuckStep, evidence.Fix, evidence.ProtectsData) // for a drain, this adds a hint about its timeout
-	a.Advice = a.withLastStep([]string{fix})
+	a.Advice = a.Ending.Around([]string{fix})
 	for i, b := range r.Blockers {
 		if b.Object == stuckStep.Object.Object && b.Step == stuckStep.Step {
 			r.Blockers[i].advice, r.Blockers[i].adviceTemplate = fix, fix

@@ -23,12 +23,12 @@ type dumpEdit struct{ kind, name, patch string }
 const (
 	deadWorker     = "shop-md-0-f4j4d-m75hs"
 	deleteWorker   = `kubectl delete machine\.cluster\.x-k8s\.io ` + deadWorker + ` -n default$`
-	stepsInWords   = `do not revert.* \(1\) run etcdctl endpoint health --cluster.* \(2\) .*etcdctl member remove.* \(3\) then delete the Machine`
+	stepsInWords   = `(?s)do not revert.*\n4\. .*etcdctl .* member list\n5\. .*endpoint health --cluster.*\n7\. .*member remove.*\n8\. .*delete the Machine`
 	checkOfWorkers = `{apiVersion: cluster.x-k8s.io/v1beta2, spec: {clusterName: shop, selector: {matchLabels: {cluster.x-k8s.io/deployment-name: shop-md-0}},
 		checks: {unhealthyNodeConditions: [{type: Ready, status: Unknown, timeoutSeconds: %d}]}}}`
 )
 
-// TestLastStep edits recorded dumps, and matches the last line of the advice.
+// TestLastStep edits recorded dumps, and matches the last line of the advice, or all of it if that has steps.
 func TestLastStep(t *testing.T) {
 	const worker, member = "within-limit-guard/worker.yaml", "stranded-member-a/retries.yaml"
 	threeMembers := []dumpEdit{{"Machine", "shop-cp-prvff", "null"}, {"KubeadmControlPlane", "shop-cp", "{status: {replicas: 3}}"}}
@@ -126,6 +126,11 @@ func TestLastStep(t *testing.T) {
 			want:  stepsInWords,
 		},
 		{
+			name: "the only other member is being deleted", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
+			edits: []dumpEdit{{"Machine", "shop-cp-nbftp", "{metadata: {deletionTimestamp: '2027-01-04T22:59:00Z'}}"}},
+			want:  "^do not delete Machine shop-cp-tslns, because etcd cannot spare it",
+		},
+		{
 			name: "the controller has not seen the last edit", dump: deadMember, pool: "kcp/shop-cp",
 			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{metadata: {generation: 99}}"}},
 			want:  stepsInWords,
@@ -148,7 +153,7 @@ func TestLastStep(t *testing.T) {
 		{
 			name: "one replica has an external etcd", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
 			edits: []dumpEdit{{"KubeadmControlPlane", "shop-cp", "{spec: {kubeadmConfigSpec: {clusterConfiguration: {etcd: {external: {endpoints: [etcd]}}}}}}"}},
-			want:  `check the API servers of the other Machines, and delete this one only if there are others and all of them answer$`,
+			want:  `\n3\. .*take no break\.\n5\. .*API server on each host\. Go on only if one answers on another Machine.*\n8\. .*delete the Machine.*$`,
 		},
 		{
 			name: "the instance of an exempt worker has stopped, and its Node still seems Ready", dump: worker, pool: "md/shop-md-0",
@@ -172,7 +177,11 @@ func TestLastStep(t *testing.T) {
 			require.NoError(t, json.Unmarshal(explainEdited(t, row.dump, row.edits, row.pool, "-o", "json"), &report))
 			advice := report.Overview[0].Advice
 			require.NotEmpty(t, advice)
-			assert.Regexp(t, row.want, advice[len(advice)-1])
+			ending := advice[len(advice)-1]
+			if numberedStep.MatchString(ending) {
+				ending = strings.Join(advice, "\n")
+			}
+			assert.Regexp(t, row.want, ending)
 		})
 	}
 }
@@ -193,7 +202,7 @@ func TestAdviceSoonAfterTheCorrection(t *testing.T) {
 		report := string(explainEdited(t, dump, []dumpEdit{{"KubeadmControlPlane", "shop-cp", blocked}}, "kcp/shop-cp"))
 		assert.Contains(t, report, "Progressing")
 		assert.Contains(t, report, "Machine shop-cp-tslns has no ready instance")
-		assert.Contains(t, report, "etcdctl member remove")
+		assert.Contains(t, report, "member remove ID")
 		assert.NotContains(t, report, "name one that exists")
 	})
 	t.Run("both are within their limits", func(t *testing.T) {
@@ -228,21 +237,23 @@ func TestAdviceForAMemberWhoseNodeIsUnmatched(t *testing.T) {
 		require.NoError(t, os.WriteFile(withoutID, []byte(strings.ReplaceAll(string(content), "providerID:", "podCIDR:")), 0o600))
 
 		got := advice(t, withoutID)
-		assert.Regexp(t, `do not revert.*set spec\.providerID of Node \S+ to the Machine's, and run explain again$`, got)
+		assert.Regexp(t, `(?s)^Do not delete.*do not revert.*\n1\. .*repair that controller\. Only if none is, set spec\.providerID of Node .*run explain again[^\n]*$`, got)
 		assert.NotContains(t, got, "member remove")
 	})
 	t.Run("the Node has another ID, and the spec has been corrected", func(t *testing.T) {
 		got := advice(t, withOtherID, dumpEdit{"KubeadmControlPlane", "shop-cp", "{spec: {version: v1.32.9}}"})
-		assert.Regexp(t, `^the pool's edit does not reach Machine shop-cp-5j9xg.*`+stepsInWords, got)
-		assert.NotContains(t, got, "lacks spec.providerID")
+		assert.Regexp(t, `^The pool's edit does not reach Machine shop-cp-5j9xg.*`+stepsInWords, got)
+		assert.NotContains(t, got, "without spec.providerID")
 	})
 }
 
 func TestStepsFitTheProvider(t *testing.T) {
 	for _, row := range []struct{ kind, want string }{
-		{"RKE2ControlPlane", `member remove.*stop its rke2-server service.*no longer lists the member, and only then delete the Machine`},
-		{"KThreesControlPlane", `member remove.*stop its k3s service.*no longer lists the member, and only then delete the Machine`},
-		{"TalosControlPlane", `talosctl -n NODE etcd status.*etcd remove-member.*etcd members lists the IDs.*then delete the Machine`},
+		{"RKE2ControlPlane", `(?s)never run these steps on RKE2.*/rancher/rke2/.*Restart=no for its rke2-server service.*member remove.*list the members again.*delete the Machine`},
+		{"KThreesControlPlane", `(?s)never run these steps on k3s.*/rancher/k3s/.*Restart=no for its k3s service.*member remove.*list the members again.*delete the Machine`},
+		{"TalosControlPlane", `(?s)never run these steps on Talos.*etcd members.*-n NODE etcd status.*etcd remove-member ID.*delete the Machine`},
+		{"K0sControlPlane", `(?s)never run these steps on k0s.*k0s etcd member-list.*k0s etcd leave --peer-address ADDRESS.*delete the Machine`},
+		{"OtherControlPlane", `(?s)never run these steps on this kind of control plane.*--cacert CA-FILE.*member remove.*delete the Machine`},
 	} {
 		t.Run(row.kind, func(t *testing.T) {
 			content, err := os.ReadFile(filepath.Join(casetest.Dir(t, "dead-host-a"), "input.yaml"))

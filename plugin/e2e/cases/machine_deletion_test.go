@@ -23,12 +23,12 @@ var machineDeletion = regexp.MustCompile(`kubectl delete machine\S* ((?:[a-z0-9]
 var (
 	deletionInWords = regexp.MustCompile(`\bdelete (it|them|this one|one at a time|machine|(the |a |this |these |the instance's )?Machines?)\b`)
 	// noAdviceToDelete matches the phrases that only seem to advise a deletion.
-	noAdviceToDelete = regexp.MustCompile(`(do not|when you) delete`)
+	noAdviceToDelete = regexp.MustCompile(`([Dd]o not|when you) delete`)
 
 	// These conditions let the live cluster decide whether a member can go.
-	etcdDecides = regexp.MustCompile(`do not revert.*(endpoint health --cluster|etcd status).*only if all other members are healthy.*` +
-		`(member remove|remove-member).*stop if etcd refuses or does not answer.*then delete the Machine`)
-	apiServersDecide = regexp.MustCompile(`check the API servers of the other Machines, and delete this one only if`)
+	etcdDecides = regexp.MustCompile(`do not revert.*fresh report.*Check the health.*only if all other members are healthy.*` +
+		`Remove the member.*Stop if etcd refuses or does not answer.*delete the Machine`)
+	apiServersDecide = regexp.MustCompile(`fresh report.*API server on each host\. Go on only if one answers on another Machine.*delete the Machine`)
 	clusterIsUnused  = regexp.MustCompile(`delete it only if .*still not initialized, and the cluster has never been used`)
 )
 
@@ -68,7 +68,7 @@ func TestNoAdviceDeletesWhatIsNeeded(t *testing.T) {
 					continue // The run has failed, or prints a stream.
 				}
 				for _, p := range report.Overview {
-					for _, advice := range lists.Filter(p.Advice, advisesDeletion) {
+					for _, advice := range lists.Filter(withStepsJoined(p.Advice), advisesDeletion) {
 						assert.Empty(t, readInputOf(t, command).harmOfAdvice(p, advice), "%s\n%s", r.Args, advice)
 					}
 				}
@@ -102,8 +102,8 @@ func TestHarmOfDeletingFindsTheGuards(t *testing.T) {
 }
 
 func TestHarmOfAdviceJudgesWords(t *testing.T) {
-	const steps = "do not revert the edit; run etcdctl endpoint health --cluster, and go on only if all other members are healthy; " +
-		"run etcdctl member remove, and stop if etcd refuses or does not answer; then delete the Machine"
+	const steps = "do not revert the edit. Get a fresh report. Check the health, and go on only if all other members are healthy. " +
+		"Remove the member. Stop if etcd refuses or does not answer. Then delete the Machine"
 
 	for _, row := range []struct{ name, dump, machine, advice, want string }{
 		{"a spare member", "dead-host-a", "shop-cp-nbftp", "then delete the Machine", ""},
@@ -123,6 +123,15 @@ func TestHarmOfAdviceJudgesWords(t *testing.T) {
 			assert.Equal(t, row.want, input.harmOfAdvice(p, row.advice))
 		})
 	}
+}
+
+// withStepsJoined makes one text of the warning and the numbered steps, because the earlier ones guard the last.
+func withStepsJoined(advice []string) []string {
+	first := slices.IndexFunc(advice, numberedStep.MatchString)
+	if first < 1 {
+		return advice
+	}
+	return append(slices.Clone(advice[1:first]), advice[0]+" "+strings.Join(advice[first:], " "))
 }
 
 func advisesDeletion(advice string) bool {

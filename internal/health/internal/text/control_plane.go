@@ -104,3 +104,17 @@ func staticPod(unmet steps.Unmet) string {
 	}
 	return pod
 }
+
+// AdviceToExplainFirst sends the reader to the report of a control plane, which has the steps for its failed member.
+func AdviceToExplainFirst(controlPlane *model.Object) string {
+	return "repair " + kindAndName(controlPlane) + " first, and delete or revert nothing before you have read its steps: " +
+		shell.Command("kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(controlPlane.Kind), controlPlane.Name, controlPlane.Namespace) + model.ContextFlag(controlPlane)
+}
+
+// lostQuorumClause continues the advice for an unreachable cluster, if the pool's own Machines run etcd.
+func lostQuorumClause(t *tree.Tree) string {
+	if !t.IsMember(t.Pool) || t.ProviderReplacesInstances() || t.HasExternalEtcd() || !t.LostConnection() {
+		return ""
+	}
+	return "; if etcd has lost its quorum, bring its hosts back or restore it, and delete no Machine"
+}

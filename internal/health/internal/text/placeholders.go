@@ -37,6 +37,8 @@ const (
 	deletionCaution = placeholderMark + "{deletion caution}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
 	raiseStartupPlaceholder = placeholderMark + "{raise startup}"
+	// quorumPlaceholder names a lost quorum among the causes, if the pool runs etcd.
+	quorumPlaceholder = placeholderMark + "{quorum}"
 )
 
 // expandPlaceholders fills in the placeholders of a step's advice. Each value is computed only if
@@ -56,6 +58,7 @@ func expandPlaceholders(t *tree.Tree, unmet steps.Unmet, advice string) string {
 		return logsOf(t, model.Reference{GroupKind: tree.ClusterAPIKind("Machine"), Namespace: machineOwner.Namespace})
 	})
 	expand(raiseStartupPlaceholder, func() string { return raiseStartupTimeout(t, unmet.Object) })
+	expand(quorumPlaceholder, func() string { return lostQuorumClause(t) })
 	expand(hostPlaceholder, func() string { return hostOf(unmet.Object) })
 	expand(nodePlaceholder, func() string { return nodeSelector(unmet.Object) })
 	expand(timeoutHint, func() string { return adviceOnTimeout(t, unmet, namesOperatorBudget(unmet)) })

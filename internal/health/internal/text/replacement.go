@@ -18,25 +18,25 @@ import (
 // maxDeletedMachines keeps the command on a line or two. The next report names the others.
 const maxDeletedMachines = 5
 
-// AdviceToReplace returns the sentence with which the advice for failed Machines ends, or "" if there are none.
-func AdviceToReplace(t *tree.Tree, r cause.Replacement) string {
+// AdviceToReplace returns the end of the advice for failed Machines. It is zero if there are none.
+func AdviceToReplace(t *tree.Tree, r cause.Replacement) Ending {
 	switch {
 	case r.Decision == cause.NothingToReplace:
-		return ""
+		return Ending{}
 	case r.Decision.AllowsDeletion():
-		return adviceToDelete(t, r)
+		return EndWith(adviceToDelete(t, r))
 	}
 
 	first := r.Failed[0]
 	switch r.Decision {
 	case cause.EtcdNeedsMember:
-		return WhyNotToDelete(t, first.Object, r.Decision) + ": bring its Node back, or, if its host is lost for good, restore etcd from a backup"
+		return EndWith(WhyNotToDelete(t, first.Object, r.Decision) + ": bring its Node back, or, if its host is lost for good, restore etcd from a backup")
 	case cause.EtcdMayNeedMember:
 		return stepsForMember(t, first)
 	case cause.UpdateIsInPlace:
-		return stepsDuringUpdateInPlace(first.Object)
+		return EndWith(stepsDuringUpdateInPlace(first.Object))
 	default:
-		return WhyNotToDelete(t, first.Object, r.Decision)
+		return EndWith(WhyNotToDelete(t, first.Object, r.Decision))
 	}
 }
 

@@ -29,7 +29,7 @@
   steps: [UpdateMachines, InitializeControlPlane, CreateMachine, BootstrapData, JoinNode, MachineConditions, Remediate,
     Drain, DetachVolumes, DeleteNode, PoolConditions, CountMachines]
   means: Cluster API cannot reach the workload cluster
-  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificates have expired (status.certificatesExpiryDate of the control plane's Machines), renew those on the hosts; if the kubeconfig is refused, renew it if it has expired; else repair the API server or its endpoint; the error is in the logs{core logs}"
+  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificates have expired (status.certificatesExpiryDate of the control plane's Machines), renew those on the hosts; if the kubeconfig is refused, renew it if it has expired{quorum}; else repair the API server or its endpoint; the error is in the logs{core logs}"
 
 # Addresses and hosts
 - phrases: [no ip addresses available in range set]

@@ -68,6 +68,12 @@ func (t *Tree) workloadClusterIsUnreachable() bool {
 		reportsConnectionDown(t.Pool) || reportsConnectionDown(t.ControlPlane) || slices.ContainsFunc(t.Machines, reportsConnectionDown)
 }
 
+// LostConnection reports whether Cluster API cannot reach a cluster that has had an API server, and should have one.
+func (t *Tree) LostConnection() bool {
+	clusterIsDeleting := t.ParentCluster != nil && t.ParentCluster.Deleting || t.IsControlPlane() && t.Pool.Deleting
+	return t.WorkloadClusterIsUnreachable && t.EverInitialized() && !clusterIsDeleting
+}
+
 // ClusterReadyAt returns when the cluster last completed a step that machines wait for.
 func (t *Tree) ClusterReadyAt() time.Time {
 	var last time.Time

@@ -80,12 +80,25 @@ func (t *Tree) isHealthyMember(m *Object) bool {
 	return m.NodeState() == NodeReady && !m.Deleting && (hasHealthyEtcd || t.HasExternalEtcd())
 }
 
+// NodeOfHealthyMember returns the name of a Node on which to ask etcd, or "". Without the conditions about etcd,
+// a Ready Node is the best guess.
+func (t *Tree) NodeOfHealthyMember() string {
+	mayBeHealthy := func(m *Object) bool {
+		return m.NodeState() == NodeReady && !m.Deleting && !m.Condition("EtcdPodHealthy").False() && !m.Condition("EtcdMemberHealthy").False()
+	}
+	candidates := slices.Concat(lists.Filter(t.Machines, t.isHealthyMember), lists.Filter(t.Machines, mayBeHealthy))
+	if len(candidates) == 0 {
+		return ""
+	}
+	return nodeName(candidates[0].Object)
+}
+
 // etcdDependsOn reports whether the other members with a working Node are no majority.
 func (t *Tree) etcdDependsOn(member *Object, others []*Object) bool {
 	switch {
 	case t.HasExternalEtcd():
 		return false
-	case len(others) == 0:
+	case !slices.ContainsFunc(others, func(m *Object) bool { return !m.Deleting }): // No other copy of etcd stays.
 		return t.EverInitialized()
 	}
 

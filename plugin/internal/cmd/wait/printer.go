@@ -199,6 +199,9 @@ func (p *printer) printFailures(failures []poolStatus) error {
 			lines = append(lines, "  so "+consequence.Line)
 		}
 		for _, advice := range s.Advice {
+			if display.IsCommand(advice) { // It belongs to the step before it.
+				advice = "  " + advice
+			}
 			lines = append(lines, "  "+advice)
 		}
 		lines = append(lines, "  Details: "+shell.Command("kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace)+p.clusterFlags)

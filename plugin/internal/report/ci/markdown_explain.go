@@ -44,7 +44,11 @@ func (m *markdown) writePoolPage(head explain.List, sections []explain.List) (ta
 	for _, section := range sections {
 		m.printf("#### %s\n\n", escapeMarkdown(section.Title))
 		for _, item := range section.Items {
-			m.printf("- %s\n", escapeMarkdown(item))
+			if display.IsCommand(item) { // It belongs to the step before it.
+				m.printf("  <br>%s\n", escapeMarkdown(commandAsCode(item)))
+			} else {
+				m.printf("- %s\n", escapeMarkdown(item))
+			}
 		}
 		m.writeMachines(section.Machines)
 		if len(section.Tags) > 0 {
@@ -54,6 +58,14 @@ func (m *markdown) writePoolPage(head explain.List, sections []explain.List) (ta
 		tagged = append(tagged, section.Tags...)
 	}
 	return tagged
+}
+
+// commandAsCode puts a line of advice into backticks if it is a command.
+func commandAsCode(line string) string {
+	if display.IsCommand(line) {
+		return "`" + line + "`"
+	}
+	return line
 }
 
 func (m *markdown) writeMachines(t explain.MachineTable) {
@@ -88,7 +100,7 @@ func (m *markdown) writeUnhealthyPools(all []explain.View) (tagged []*model.Find
 		}
 		why, next := pool.WhyAndNext()
 		findings := pool.CauseFindings()
-		m.printf("| %s | %s |\n", display.JoinNonEmpty("<br>", markdownLines(why), m.explainTags(findings)), markdownLines(next))
+		m.printf("| %s | %s |\n", display.JoinNonEmpty("<br>", markdownLines(why), m.explainTags(findings)), markdownLines(lists.Map(next, commandAsCode)))
 		tagged = append(tagged, findings...)
 	}
 	if more := len(unhealthy) - explain.ManyPools; more > 0 {

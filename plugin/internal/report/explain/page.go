@@ -93,13 +93,17 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 }
 
 // text returns the page without the findings.
-func (p poolPage) text(s display.Style) string { return layOutPage(s, p.sections(s)) }
+func (p poolPage) text(s display.Style) string { return layOutPage(s, p.sections(s), "") }
 
 const (
 	causeTitle    = "Cause"
 	adviceTitle   = "What to do"
 	machinesTitle = "Machines"
 	editsTitle    = "What changed"
+	waitingTitle  = "Waiting"
+	nextTitle     = "What happens next"
+	notesTitle    = "Notes"
+	findingsTitle = "Findings"
 	secretsTitle  = "Secrets"
 	guideTitle    = "Read before you revert an edit or remove a machine"
 )
@@ -117,8 +121,8 @@ func (p poolPage) sections(s display.Style) []pageSection {
 		p.adviceSection(),
 		p.machinesSection(s),
 		newSection(editsTitle, priorityEdits, quotingParagraphs(p.edits...)),
-		newSection("What happens next", priorityNext, plainParagraphs(p.whatNext()...)),
-		newSection("Notes", priorityAdvice, quotingParagraphs(p.notes()...)),
+		newSection(nextTitle, priorityNext, plainParagraphs(p.whatNext()...)),
+		newSection(notesTitle, priorityAdvice, quotingParagraphs(p.notes()...)),
 	)
 	if p.nodePool != nil {
 		sections = append(sections, secretsSection(s, p.nodePool), payloadSection(s, p.nodePool))
@@ -170,6 +174,8 @@ func (p poolPage) needForAction() string {
 
 	isBusy := p.Health == health.Progressing || p.Health == health.Deleting
 	switch warnings := p.rulesWithSeverity(model.Warning); {
+	case isBusy && p.report.Assessment.LostConnection:
+		return "Cluster API cannot reach the workload cluster. Before you wait, make sure that its API server answers."
 	case isBusy && warnings != "":
 		return "Nothing is overdue yet, but the pool has warning " + warnings + "."
 	case warnings != "":
@@ -196,7 +202,7 @@ func (p poolPage) waitingSection() pageSection {
 	if repeatsCause := p.hasCause() && slices.Contains(p.waitDetails(), p.Cause.Line); repeatsCause {
 		return pageSection{}
 	}
-	waiting := newSection("Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
+	waiting := newSection(waitingTitle, priorityCause, quotingParagraphs(p.waitDetails()...))
 	waiting.leadSentence = p.waitSentence()
 	return waiting
 }
@@ -223,43 +229,48 @@ func (p poolPage) notes() []string {
 	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence && !slices.Contains(p.Advice, note) })
 }
 
-// advice returns the steps for the pool, for what it waits for, and for the machines that the user named. The
-// hints follow them, but a step that ends the incident stays last.
-func (p poolPage) advice(hints ...string) []string {
-	others := slices.Concat(p.namedMachineAdvice(), hints)
-	if p.wait.Sentence != "" && p.wait.Fix != "" {
-		others = slices.Insert(others, 0, "if the wait continues, "+p.wait.Fix)
-	}
+// advice returns all that the user should do, as sentences and commands.
+func (p poolPage) advice() []string { return asSentences(p.ending().Around(p.adviceForCauses())) }
 
-	at := len(p.Advice)
-	if p.hasLastStep() {
-		at--
+// ending is the part of the advice that is never cut.
+func (p poolPage) ending() health.Ending {
+	if len(p.Advice) == 0 {
+		return health.Ending{}
 	}
-	return lists.Map(slices.Insert(slices.Clone(p.Advice), at, others...), display.Sentence)
+	return p.report.Assessment.Ending
 }
 
-func (p poolPage) hasLastStep() bool {
-	return len(p.Advice) > 0 && p.report.Assessment.LastStep != ""
+// adviceForCauses returns the advice for the pool, for what it waits for, and for the machines that the user named.
+func (p poolPage) adviceForCauses() []string {
+	advice := p.ending().Within(p.Advice)
+	if p.wait.Sentence != "" && p.wait.Fix != "" {
+		advice = append(advice, "if the wait continues, "+p.wait.Fix)
+	}
+	return append(advice, p.namedMachineAdvice()...)
+}
+
+func asSentences(advice []string) []string {
+	return lists.Map(advice, func(line string) string {
+		if display.IsCommand(line) {
+			return line
+		}
+		return display.Sentence(line)
+	})
 }
 
 func (p poolPage) adviceSection() pageSection {
-	section := newSection(adviceTitle, priorityAdvice, plainParagraphs(p.whatToDo()...))
-	if p.hasLastStep() {
-		last := len(section.entries) - 1
-		section.entries, section.lastSentence = section.entries[:last], section.entries[last].text
+	advice := p.adviceForCauses()
+	if p.WantsWorkload {
+		// Suggest a flag rather than a whole command, since the user's input may be a pipe or need
+		// credentials.
+		flag := shell.Command("--workload %s=context:NAME", cmp.Or(p.Cluster, "CLUSTER"))
+		advice = append(advice, "To look for the cause in the workload cluster, add "+flag+" to your command.")
 	}
+
+	section := newSection(adviceTitle, priorityAdvice, plainParagraphs(asSentences(advice)...))
+	section.leadSentence, section.lastLines = p.ending().Warning, asSentences(p.ending().Lines)
+	section.hasSteps = p.ending().HasSteps()
 	return section
-}
-
-func (p poolPage) whatToDo() []string {
-	if !p.WantsWorkload {
-		return p.advice()
-	}
-
-	// Suggest a flag rather than a whole command, since the user's input may be a pipe or need
-	// credentials.
-	flag := shell.Command("--workload %s=context:NAME", cmp.Or(p.Cluster, "CLUSTER"))
-	return p.advice("To look for the cause in the workload cluster, add " + flag + " to your command.")
 }
 
 func (p poolPage) whatNext() []string {

@@ -17,7 +17,7 @@ import (
 func (p poolPage) guideSection(s display.Style) pageSection {
 	isFailedRollout := p.Health == health.Stuck && (len(p.edits) > 0 || p.namesFailedMachine())
 	guide := project.FileURL("docs/guides/recover.md")
-	if !isFailedRollout && !p.hasLastStep() || p.linksTo(guide) {
+	if !isFailedRollout && len(p.ending().Lines) == 0 || p.linksTo(guide) {
 		return pageSection{}
 	}
 
@@ -32,7 +32,7 @@ func (p poolPage) guideSection(s display.Style) pageSection {
 	if short := strings.TrimPrefix(guide, "https://"); len(sectionIndent+short) <= s.Width && s.Width < len(sectionIndent+guide) {
 		guide = short
 	}
-	return pageSection{title: guideTitle, lastSentence: guide}
+	return pageSection{title: guideTitle, lastLines: []string{guide}}
 }
 
 func (p poolPage) linksTo(address string) bool {

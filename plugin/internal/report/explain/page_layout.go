@@ -12,14 +12,18 @@ import (
 )
 
 // layOutPage returns the page of a pool as text. The answer is at its top, so a long page is shortened. With
-// -o wide, nothing is shortened.
-func layOutPage(s display.Style, sections []pageSection) string {
+// -o wide, nothing is shortened. below is the text that follows the page.
+func layOutPage(s display.Style, sections []pageSection, below string) string {
 	sections = slices.DeleteFunc(sections, pageSection.isEmpty)
 	if !s.Wide {
 		for i, section := range sections {
 			sections[i].entries = lists.Map(section.entries, paragraph.withShortSeparators)
 		}
-		fitToPage(s, sections)
+		if slices.ContainsFunc(sections, func(section pageSection) bool { return section.hasSteps }) {
+			sections = fitAroundSteps(s, sections, pageLines-screenRows(s, below))
+		} else {
+			fitToPage(s, sections, pageLines)
+		}
 	}
 
 	p := &display.Page{Style: s}
@@ -36,9 +40,14 @@ func layOutPage(s display.Style, sections []pageSection) string {
 type pageSection struct {
 	// title is empty for the head and the footer of the page.
 	title string
-	// leadSentence comes before the entries, and lastSentence after them. Neither is ever cut or dropped.
-	leadSentence, lastSentence string
-	entries                    []paragraph
+	// leadSentence comes before the entries, and lastLines after them. Neither is ever cut or dropped.
+	leadSentence string
+	entries      []paragraph
+	lastLines    []string
+	// hasSteps is true if lastLines are numbered steps, which can take half of the page.
+	hasSteps bool
+	// shorterForms replace the section, one after another, to make room for such steps.
+	shorterForms []pageSection
 	// machines is set if the section is their table, for the formats that have tables of their own.
 	machines MachineTable
 	// tags are the findings that the section stands in for.
@@ -68,7 +77,7 @@ func newSection(title string, priority int, entries []paragraph) pageSection {
 }
 
 func (section pageSection) isEmpty() bool {
-	return len(section.entries) == 0 && section.lastSentence == ""
+	return len(section.entries) == 0 && len(section.lastLines) == 0
 }
 
 const sectionIndent = "  "
@@ -93,8 +102,12 @@ func (section pageSection) texts(s display.Style) []string {
 		more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", findingCounts(section.omittedFindings))
 		texts = append(texts, faintText(s, "and "+more+"; -o wide shows all", sectionIndent))
 	}
-	if section.lastSentence != "" {
-		texts = append(texts, paragraphText(s, paragraph{text: section.lastSentence}, sectionIndent))
+	for _, line := range section.lastLines {
+		if display.IsCommand(line) {
+			texts = append(texts, sectionIndent+sectionIndent+display.Clean(line))
+		} else {
+			texts = append(texts, paragraphText(s, paragraph{text: line}, sectionIndent))
+		}
 	}
 	return append(texts, lists.Distinct(lists.Map(section.tags, func(f *model.Finding) string {
 		return sectionIndent + "[" + s.Severity(f.Severity) + " " + display.Clean(f.Rule) + "]"
@@ -110,10 +123,10 @@ func faintText(s display.Style, text, indent string) string {
 // pageLines is the height that a pool's page should not exceed. A blank line and the summary bring a report to 50.
 const pageLines = 48
 
-// fitToPage shortens the sections until they fit into pageLines. It first cuts long quotes, and then
+// fitToPage shortens the sections until they fit into maxLines. It first cuts long quotes, and then
 // drops whole entries. Both begin at the section with the lowest priority.
-func fitToPage(s display.Style, sections []pageSection) {
-	tooLong := func() bool { return pageHeight(s, sections) > pageLines }
+func fitToPage(s display.Style, sections []pageSection, maxLines int) {
+	tooLong := func() bool { return pageHeight(s, sections) > maxLines }
 	if !tooLong() {
 		return
 	}
@@ -145,6 +158,38 @@ func fitToPage(s display.Style, sections []pageSection) {
 	}
 }
 
+// fitAroundSteps is fitToPage for a page with numbered steps, which stay whole at any cost. The table of machines is
+// shortened first. As a last resort, sections lose all their entries, or are left out.
+func fitAroundSteps(s display.Style, sections []pageSection, maxLines int) []pageSection {
+	tooLong := func() bool { return pageHeight(s, sections) > maxLines }
+	for i, section := range sections {
+		for _, shorter := range section.shorterForms {
+			if tooLong() {
+				sections[i] = shorter
+			}
+		}
+	}
+
+	leaveOut := func(titles ...string) {
+		for _, title := range titles {
+			if tooLong() {
+				sections = slices.DeleteFunc(sections, func(section pageSection) bool { return section.title == title })
+			}
+		}
+	}
+	leaveOut(machinesTitle)
+	fitToPage(s, sections, maxLines)
+	leaveOut(nextTitle, editsTitle)
+
+	for _, title := range []string{notesTitle, waitingTitle, findingsTitle, causeTitle, adviceTitle} {
+		if i := slices.IndexFunc(sections, func(section pageSection) bool { return section.title == title }); i >= 0 && tooLong() {
+			sections[i].keepFirst(0)
+		}
+	}
+	leaveOut(notesTitle, waitingTitle, guideTitle)
+	return sections
+}
+
 func (section *pageSection) keepFirst(n int) {
 	if n < len(section.entries) {
 		section.omitted += len(section.entries) - n
@@ -163,18 +208,25 @@ func withScreenWidth(s display.Style) display.Style {
 	return s
 }
 
-// pageHeight counts the lines that the sections take on a screen, which also breaks a word that is wider
-// than itself.
+// pageHeight counts the lines that the sections take on a screen.
 func pageHeight(s display.Style, sections []pageSection) int {
 	s = withScreenWidth(s)
 	s.Color = false
 	n := len(sections) - 1 // the blank lines between them
 	for _, section := range sections {
 		for _, text := range section.texts(s) {
-			for line := range strings.SplitSeq(text, "\n") {
-				n += 1 + max(utf8.RuneCountInString(line)-1, 0)/s.Width
-			}
+			n += screenRows(s, text+"\n")
 		}
+	}
+	return n
+}
+
+// screenRows counts the lines that a text takes on a screen, which also breaks a word that is wider than itself.
+func screenRows(s display.Style, text string) int {
+	width := withScreenWidth(s).Width
+	n := 0
+	for line := range strings.Lines(text) {
+		n += 1 + max(utf8.RuneCountInString(strings.TrimSuffix(line, "\n"))-1, 0)/width
 	}
 	return n
 }

@@ -26,16 +26,16 @@ func TestLongFindingLosesOnlyQuotedText(t *testing.T) {
 func TestLongPageKeepsTheLastStep(t *testing.T) {
 	const command = "kubectl delete machine.cluster.x-k8s.io web-1 -n shop"
 	advice := newSection(adviceTitle, priorityAdvice, plainParagraphs(slices.Repeat([]string{"Read the log."}, 2*pageLines)...))
-	advice.lastSentence = "Delete it: " + command
+	advice.lastLines = []string{"Delete it: " + command}
 
-	page := layOutPage(display.Style{}, []pageSection{advice})
+	page := layOutPage(display.Style{}, []pageSection{advice}, "")
 
 	assert.True(t, strings.HasSuffix(page, "Delete it:\n    "+command+"\n"), page)
 	assert.LessOrEqual(t, strings.Count(page, "\n"), pageLines)
 }
 
 func TestPageHeightCountsTheRowsOfALongCommand(t *testing.T) {
-	advice := pageSection{title: adviceTitle, lastSentence: "Delete it: kubectl delete machine " + strings.Repeat("x", 80)}
+	advice := pageSection{title: adviceTitle, lastLines: []string{"Delete it: kubectl delete machine " + strings.Repeat("x", 80)}}
 
 	assert.Equal(t, 4, pageHeight(display.Style{Width: 80}, []pageSection{advice}), "the title, the sentence, and two rows for the command")
 }

@@ -116,17 +116,31 @@ func yesOrNo(answer *bool) string {
 	return "no"
 }
 
-// machinesSection has the whole table as one entry, so that a long page does not shorten it further:
+// machinesSection has the whole table as one entry, so that a long page shortens it only for numbered steps:
 //
 //	Machines
 //	  NAME                   NODE          VERSION   UP-TO-DATE   STATUS             AGE
 //	  shop-web-7d9fk-q5nwz   ip-10-0-4-7   v1.32.1   no           draining for 42m   203d
 //	  3 more                               v1.33.1   yes          running
 func (p poolPage) machinesSection(s display.Style) pageSection {
-	t := newMachineTable(health.ListMachines(p.report), machineTableOptions{now: p.now, all: s.Wide})
+	machines := health.ListMachines(p.report)
+	t := newMachineTable(machines, machineTableOptions{now: p.now, all: s.Wide})
 	if len(t.Rows) == 0 {
 		return pageSection{}
 	}
+
+	section := t.section(s)
+	if p.ending().HasSteps() {
+		for n := min(len(machines)-1, maxMachines); n > 0; n-- {
+			shorter := newMachineTable(machines[:n], machineTableOptions{now: p.now, all: true}).section(s)
+			shorter.omitted = len(machines) - n
+			section.shorterForms = append(section.shorterForms, shorter)
+		}
+	}
+	return section
+}
+
+func (t MachineTable) section(s display.Style) pageSection {
 	return pageSection{title: machinesTitle, machines: t, entries: []paragraph{preformatted(strings.Join(t.lines(s), "\n"+sectionIndent))}}
 }
 

@@ -51,7 +51,9 @@ func (d *Explain) belowTableText(style display.Style) string {
 func (d *Explain) singlePoolText(style display.Style) string {
 	l := d.linesInReportOrder()[0]
 	if !style.Wide {
-		return l.pageWithFindings(style) + d.runFindingsText(style)
+		plain := withScreenWidth(style) // Its lines are only counted.
+		plain.Color = false
+		return l.pageWithFindings(style, d.runFindingsText(plain)) + d.runFindingsText(style)
 	}
 	text := l.stored.text
 	if page, known := l.page(); known {
@@ -64,13 +66,14 @@ func (d *Explain) singlePoolText(style display.Style) string {
 		findingsBelow(d.Findings(), d.NotEvaluated(), style)
 }
 
-// pageWithFindings lays out a pool's page together with its findings, so that they share its lines.
-func (l *Line) pageWithFindings(style display.Style) string {
+// pageWithFindings lays out a pool's page together with its findings, so that they share its lines. below
+// is the text that follows the page.
+func (l *Line) pageWithFindings(style display.Style, below string) string {
 	page, known := l.page()
 	if !known { // a stored report has the page only as text
-		return l.pageText(style) + "\n" + layOutPage(style, l.withFindings(nil, style))
+		return l.pageText(style) + "\n" + layOutPage(style, l.withFindings(nil, style), below)
 	}
-	return layOutPage(style, l.withFindings(page.withTimeLeft().sections(style), style))
+	return layOutPage(style, l.withFindings(page.withTimeLeft().sections(style), style), below)
 }
 
 // details returns what -o wide adds to the page. A pool without a status has none.

@@ -125,9 +125,7 @@ func (v View) listOf(section pageSection) List {
 	if section.leadSentence != "" {
 		items = slices.Insert(items, 0, section.leadSentence)
 	}
-	if section.lastSentence != "" {
-		items = append(items, section.lastSentence)
-	}
+	items = append(items, section.lastLines...)
 	return List{Title: section.title, Items: items, Tags: v.findingsToldBy(section.title)}
 }
 
@@ -141,7 +139,7 @@ func (v View) Answer() []List {
 	var answer []List
 	for _, section := range p.sections(display.Style{}) {
 		switch section.title {
-		case "", "What happens next", secretsTitle, "Payload": // The card has its own, more detailed forms of these.
+		case "", nextTitle, secretsTitle, "Payload": // The card has its own, more detailed forms of these.
 		case causeTitle:
 			answer = append(answer, List{Title: causeTitle, Items: p.causeLines()})
 		default:
