@@ -22,6 +22,8 @@ func TestWrapKeepsCommandsWhole(t *testing.T) {
 		"with names that are words": {"kubectl delete machine on -n in --context to"},
 		"of another program":        {"`git submodule update --init`"},
 		"of Talos":                  {"talosctl -n NODE services;", "talosctl -n NODE logs etcd"},
+		"in a pod of etcd":          {"kubectl --kubeconfig FILE exec -n kube-system etcd-a -- etcdctl --cacert ca.crt member list"},
+		"of k0s":                    {"k0s etcd leave --peer-address ADDRESS"},
 		"of a renamed plugin":       {"see", "'rollout-pin preflight init flux --help'"},
 		"of the demo":               {"run", "'make demo'", "there"},
 		"a quoted subcommand":       {"`check -f NEW --base OLD --prune`", "or", "'check --values'"},

@@ -127,7 +127,7 @@ func TestLastStep(t *testing.T) {
 		},
 		{
 			name: "the only other member is being deleted", dump: "stranded-member-a/input.yaml", pool: "kcp/shop-cp",
-			edits: []dumpEdit{{"Machine", "shop-cp-nbftp", "{metadata: {deletionTimestamp: '2027-01-04T22:59:00Z'}}"}},
+			edits: []dumpEdit{{"Machine", "shop-cp-ld2l7", "{metadata: {deletionTimestamp: '2027-01-04T20:00:00Z'}}"}},
 			want:  "^do not delete Machine shop-cp-tslns, because etcd cannot spare it",
 		},
 		{

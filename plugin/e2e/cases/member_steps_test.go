@@ -96,7 +96,7 @@ func TestNoStepIsCut(t *testing.T) {
 			assert.Regexp(t, "\n  <br>`[^`]*(member.list|members)`\n", string(markdown.Stdout))
 
 			// In 40 columns, the steps alone take more than the 50 lines.
-			for _, columns := range []int{40, 80, 120} {
+			for _, columns := range []int{40, 60, 80, 120} {
 				shown, err := run{Terminal: columns}.execute(t, firstRunOf(t, name))
 				require.NoError(t, err)
 				screen := string(shown.Stdout)
@@ -128,4 +128,15 @@ func TestEtcdctlFitsTheControlPlane(t *testing.T) {
 
 	assert.Regexp(t, `\n +kubectl --kubeconfig WORKLOAD-KUBECONFIG exec .* --cacert /var/lib/kubeadm/pki/etcd/ca\.crt .* member list\n`, report)
 	assert.NotRegexp(t, `etcd-shop-cp-(2v9tg|nbftp) --`, report, "the pod must be that of a healthy member")
+}
+
+func TestWorkersLeaveTheStepsToTheControlPlane(t *testing.T) {
+	const waiting = `{apiVersion: cluster.x-k8s.io/v1beta2, spec: {clusterName: shop, replicas: 1}, status: {replicas: 0, conditions: [
+		{type: ScalingUp, status: 'True', reason: ScalingUp, lastTransitionTime: '2027-01-04T19:20:00Z',
+		message: 'Scaling up is blocked because: KubeadmControlPlane default/shop-cp is upgrading ("ControlPlaneIsStable" preflight check failed)'}]}}`
+
+	report := string(explainEdited(t, "stranded-member-a/input.yaml", []dumpEdit{{"MachineDeployment", "workers", waiting}}, "md/workers"))
+
+	assert.Contains(t, report, "kubectl rollout-pin explain kubeadmcontrolplane/shop-cp -n default\n")
+	assert.NotContains(t, report, "member remove")
 }

@@ -154,7 +154,7 @@ func mayHaveWrongSpec(t *tree.Tree, m *tree.Object) bool {
 func editOrDelete(t *tree.Tree, m *tree.Object) string {
 	deletion := "delete the Machine in the management cluster"
 	if !m.HasJoined() { // Cluster API deletes only a Node that it has matched.
-		deletion += ", and then any Node of its host"
+		deletion += ", and after it any Node of its host"
 	}
 	if mayHaveWrongSpec(t, m) {
 		return "If the spec is wrong, revert or correct it now, and delete nothing until explain shows that edit. Only if the spec is right, " + deletion

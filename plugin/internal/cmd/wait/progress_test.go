@@ -201,3 +201,15 @@ func TestTheCommandOfAFailureStaysWhole(t *testing.T) {
 		assert.Regexp(t, `(?m)^ +`+regexp.QuoteMeta(command)+`$`, terminal.Plain(window.Close()))
 	}
 }
+
+func TestFailureHasALineForEachStep(t *testing.T) {
+	const command = "k0s etcd leave --peer-address ADDRESS"
+	failure := withHealth("members", health.Stuck, 1)
+	failure.Advice = []string{"Do not delete it.", "7. Remove the member:", command, "8. Finish."}
+
+	var out strings.Builder
+	p := newPrinter(genericiooptions.IOStreams{Out: &out, ErrOut: &out}, false)
+	require.Error(t, p.printFailures([]poolStatus{failure}))
+
+	assert.Contains(t, out.String(), "\n    Do not delete it.\n    7. Remove the member:\n      "+command+"\n    8. Finish.\n")
+}

@@ -39,7 +39,7 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 	}
 
 	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".", ""))
-	return append(sections, newSection(findingsTitle, priorityFindings, entries), pageSection{entries: []paragraph{hint}})
+	return append(sections, newSection(findingsTitle, priorityFindings, entries), pageSection{entries: []paragraph{hint}, isHint: true})
 }
 
 // tells reports whether the section with the given title says all that a finding does.

@@ -48,6 +48,8 @@ type pageSection struct {
 	hasSteps bool
 	// shorterForms replace the section, one after another, to make room for such steps.
 	shorterForms []pageSection
+	// isHint is true for the footer, which only says what -o wide adds.
+	isHint bool
 	// machines is set if the section is their table, for the formats that have tables of their own.
 	machines MachineTable
 	// tags are the findings that the section stands in for.
@@ -179,14 +181,21 @@ func fitAroundSteps(s display.Style, sections []pageSection, maxLines int) []pag
 	}
 	leaveOut(machinesTitle)
 	fitToPage(s, sections, maxLines)
+	if tooLong() {
+		sections = slices.DeleteFunc(sections, func(section pageSection) bool { return section.isHint })
+	}
 	leaveOut(nextTitle, editsTitle)
 
-	for _, title := range []string{notesTitle, waitingTitle, findingsTitle, causeTitle, adviceTitle} {
-		if i := slices.IndexFunc(sections, func(section pageSection) bool { return section.title == title }); i >= 0 && tooLong() {
-			sections[i].keepFirst(0)
+	dropEntries := func(titles ...string) {
+		for _, title := range titles {
+			if i := slices.IndexFunc(sections, func(section pageSection) bool { return section.title == title }); i >= 0 && tooLong() {
+				sections[i].keepFirst(0)
+			}
 		}
 	}
+	dropEntries(notesTitle, waitingTitle, findingsTitle, causeTitle)
 	leaveOut(notesTitle, waitingTitle, guideTitle)
+	dropEntries(adviceTitle)
 	return sections
 }
 
