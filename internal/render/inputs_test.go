@@ -22,8 +22,7 @@ type recorder struct {
 
 func (*recorder) Kind(model.GroupKind) render.Kind { return render.Kind{} }
 
-func (p *recorder) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
-	r := g.NewRecipe(c)
+func (p *recorder) Layout(r *render.Recipe, _ discover.Candidate) []*render.Recipe {
 	r.Immediate = true
 	p.record(r, p.text)
 	r.AddStep(func(*render.Output) { p.renders++ })
