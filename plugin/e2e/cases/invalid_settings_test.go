@@ -141,12 +141,9 @@ func TestNoInvalidSettingLocksARepositoryOrOpensItsGate(t *testing.T) {
 			code, output = checkEdit(t, invalid, valid, test.args...)
 			assert.Equal(t, 0, code, "the repair: %s", output)
 
-			// With --config, the change's own settings apply, so it keeps noRollout there.
 			rolls := maps.Clone(valid)
 			rolls["pools/a.yaml"] = deliveredPool("a", "new")
-			if !slices.Contains(test.args, "--config") {
-				rolls[config.FileName] = "noRollout: false\n" + test.valid
-			}
+			rolls[config.FileName] = "noRollout: false\n" + test.valid
 			code, output = checkEdit(t, invalid, rolls, test.args...)
 			assert.Equal(t, 1, code, "a repair with a rollout: %s", output)
 			assert.Contains(t, output, "rollout/not-allowed")

@@ -53,7 +53,7 @@ func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluatio
 		out.add(RenderGroup, found)
 	}
 	if r.runsGroup(LintGroup) {
-		found, err := r.checkLint(ctx, all)
+		found, err := r.checkLint(all)
 		if err != nil {
 			return out, fmt.Errorf("--checks lint: %w", err)
 		}
@@ -116,7 +116,7 @@ func UsefulChecks(ctx context.Context, req Request) ([]string, error) {
 		groups = append(groups, RenderGroup)
 	}
 	// A module that fails to parse is a reason to lint too.
-	if modules, err := r.lintFolders(ctx, folders); len(modules) > 0 || err != nil {
+	if modules, err := r.lintFolders(folders); len(modules) > 0 || err != nil {
 		groups = append(groups, LintGroup)
 	}
 	return groups, ctx.Err()

@@ -1,7 +1,6 @@
 package checkrun
 
 import (
-	"context"
 	"io"
 	"path"
 	"slices"
@@ -15,8 +14,8 @@ import (
 )
 
 // checkLint lints the Terraform pool modules in folders and in ConfigMaps.
-func (r reader) checkLint(ctx context.Context, all *contents) (groupResult, error) {
-	inFolders, err := r.lintFolders(ctx, all.folders)
+func (r reader) checkLint(all *contents) (groupResult, error) {
+	inFolders, err := r.lintFolders(all.folders)
 	if err != nil {
 		return groupResult{}, err
 	}

@@ -1,7 +1,6 @@
 package checkrun
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -26,34 +25,23 @@ type moduleSelection struct {
 	searchAll bool
 }
 
-func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
-	current := p.revisions.Current
-	base := p.base
-	if p.revisions.FromConfigFlag {
-		var err error
-		if base, err = p.revisions.InputAt(ctx, p.baseRef); err != nil {
-			return moduleSelection{}, err
-		}
-	}
-
+func (p Policy) selectModules() moduleSelection {
+	current, base := p.revisions.Current, p.base
 	named := lists.Distinct(lists.Map(current.Modules, current.Path))
 	before := lists.Distinct(lists.Map(base.Modules, base.Path))
 	return moduleSelection{
 		current:         named,
 		droppedByChange: lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
 		searchAll:       len(named) == 0 || len(before) == 0,
-	}, nil
+	}
 }
 
 // lintFolders lints the modules that the setting "modules" lists, or else searches folders.
-func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelint.Module, error) {
+func (r reader) lintFolders(folders []folder) ([]*modulelint.Module, error) {
 	if _, inHook := r.Source.(*Sync); inHook {
 		return r.lintArtifacts(folders)
 	}
-	selection, err := r.Policy.selectModules(ctx)
-	if err != nil {
-		return nil, err
-	}
+	selection := r.Policy.selectModules()
 
 	var modules []*modulelint.Module
 	var linted []string

@@ -122,7 +122,7 @@ func (p Policy) baseOverridesChange() bool {
 	if p.baseTrust != nil {
 		return p.baseTrust.baseWins
 	}
-	// With --config, there is only one version of the settings, but the change may still add an annotation.
+	// If the base lacks the file of --config, the settings have only one version, but the change may still add an annotation.
 	return p.options.Limits.RequireApproval || p.baseRef != "" && p.IsGated()
 }
 

@@ -47,7 +47,7 @@ type committedSettings struct {
 }
 
 // At returns the settings at the git revision ref, which a change cannot have edited. It returns the
-// current settings with --config, without a revision, or outside a repository.
+// current settings without a revision, outside a repository, or if the revision lacks the file of --config.
 func (r *Revisions) At(ctx context.Context, ref string) (*config.Loaded, error) {
 	committed, applies, err := r.committedAt(ctx, ref)
 	if err != nil {
@@ -62,15 +62,23 @@ func (r *Revisions) At(ctx context.Context, ref string) (*config.Loaded, error) 
 // committedAt reads the settings at ref. applies is false where the current settings are used instead.
 func (r *Revisions) committedAt(ctx context.Context, ref string) (committed committedSettings, applies bool, err error) {
 	root, inRepository := workdir.RepositoryRoot()
-	if ref == "" || r.FromConfigFlag || !inRepository {
+	switch {
+	case ref == "":
 		return committedSettings{}, false, nil
-	}
-	if ref == r.cachedRef {
+	case ref == r.cachedRef:
 		return r.cached, true, nil
-	}
-	committed, err = r.findAtRevision(ctx, ref, root)
-	if err != nil {
-		return committedSettings{}, false, err
+	case r.FromConfigFlag:
+		data, err := source.ReadFile(ctx, ref, r.Current.File)
+		if err != nil { // A file that the revision lacks, such as a download, comes from the CI job.
+			return committedSettings{}, false, ctx.Err()
+		}
+		committed = r.parseCommitted(data, r.Current.File)
+	case !inRepository:
+		return committedSettings{}, false, nil
+	default:
+		if committed, err = r.findAtRevision(ctx, ref, root); err != nil {
+			return committedSettings{}, false, err
+		}
 	}
 
 	r.cachedRef = ref
@@ -191,19 +199,8 @@ func (r *Revisions) InBaseFolder(dir string) (*config.Loaded, error) {
 }
 
 // InputAt returns the settings with which to render the manifests of a revision, such as the variables
-// under "set". Unlike At, it reads the file of --config from the revision too, so that an edited variable
-// shows as a change. If the revision has no settings file, it returns the current settings.
+// under "set". Unlike At, it returns the current settings if the revision has no settings file.
 func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, error) {
-	current := r.Current
-	if ref == "" {
-		return current, nil
-	}
-	if r.FromConfigFlag {
-		if data, err := source.ReadFile(ctx, ref, current.File); err == nil {
-			return r.parseCommitted(data, current.File).usable, nil
-		}
-		return current, nil
-	}
 	before, err := r.At(ctx, ref)
 	if err != nil {
 		return nil, err
@@ -211,7 +208,7 @@ func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, er
 	if before.File != "" {
 		return before, nil
 	}
-	return current, nil
+	return r.Current, nil
 }
 
 // FileIn returns the settings file in dir, or "" if there is none.
