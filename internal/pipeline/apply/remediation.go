@@ -4,11 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // uninstallsOnFailure reports whether helm-controller uninstalls a release whose upgrade fails.
@@ -25,6 +28,33 @@ func uninstallsOnFailure(u *target.Unit) bool {
 	retries := remediation.Find("retries")
 	hasRetries := retries.Exists() && retries.Text() != "0"
 	return hasRetries || poolspec.IsTrue(remediation.Find("remediateLastFailure"))
+}
+
+// exposesPoolsToUninstall reports whether the change lets a failed upgrade delete machines. It turns on the strategy
+// uninstall, or ends the resource policy that protects a pool from it. u is the release in the head.
+func exposesPoolsToUninstall(u *target.Unit) bool {
+	if !uninstallsOnFailure(u) {
+		return false
+	}
+	deleted := lists.Filter(u.Objects, func(o *render.Object) bool { return mayTakeMachinesAlong(o) && !helmKeepsOnUninstall(o.Object) })
+	if !uninstallsOnFailure(u.OtherSide) {
+		return u.LeadsToPools() && (len(deleted) > 0 || u.IsUnbuilt())
+	}
+
+	wasKept := map[model.Reference]bool{}
+	for _, o := range u.OtherSide.Objects {
+		wasKept[o.Reference()] = helmKeepsOnUninstall(o.Object)
+	}
+	return slices.ContainsFunc(deleted, func(o *render.Object) bool { return wasKept[o.Reference()] }) && u.LeadsToPools()
+}
+
+// mayTakeMachinesAlong reports whether machines may be deleted with an object of a release that leads to pools.
+// Those that were made from a template or class outlive it.
+func mayTakeMachinesAlong(o *render.Object) bool {
+	if role := kinds.RoleOf(o.GroupKind()); role == kinds.Template || role == kinds.Class {
+		return false
+	}
+	return kinds.ShapesMachines(o.Object, nil) || o.GroupKind() == manifest.Namespace || manifest.IsUnit(o.Object)
 }
 
 // markUninstallRemediation handles HelmReleases with the remediation strategy uninstall. If a webhook

@@ -18,6 +18,7 @@ const (
 	resumedKey          = "it is resumed, which applies every change since it was suspended"
 	pruningStartsKey    = "pruning is switched on, which deletes whatever left git earlier and is still in the cluster"
 	unreadableSourceKey = "the URL or revision of its source changes to or from one that cannot be read"
+	uninstallStartsKey  = "the remediation strategy uninstall begins to apply to its pools"
 )
 
 // TransitionGaps finds the edits of a Flux or Argo CD object whose effect no rendered diff shows:
@@ -59,6 +60,10 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"
 		gaps = append(gaps, transitionGap(u, unreadableSourceKey, reason, model.Advise(sourceAdvice(u))))
+	}
+	if exposesPoolsToUninstall(u) {
+		reason := "after this change, an upgrade that fails or times out makes Flux uninstall the release, which deletes its pools and their machines"
+		gaps = append(gaps, transitionGap(u, uninstallStartsKey, reason, model.AdviseOrReview("remove spec.upgrade.remediation.strategy: uninstall")))
 	}
 	return gaps
 }

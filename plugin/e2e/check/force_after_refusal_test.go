@@ -120,7 +120,6 @@ func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 
 		{name: "Flux without a refusal", example: "classes", change: forceClusters},
 		{name: "Argo CD without a refusal", example: "hypershift", change: forceArgoCD},
-		{name: "Helm without a refusal", example: "fleet", change: uninstall},
 		{name: "another Kustomization", example: "classes", commits: []step{downgrade}, change: forceClasses},
 		{
 			name: "another Cluster", example: "classes", commits: []step{downgrade},
