@@ -28,6 +28,7 @@ var scaleDown = model.Meta{
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
 		"Only a cluster shows the size of an autoscaled pool, so between git revisions any lower maximum counts, and so does a higher `replicas` below the maximum. " +
 		"An upgrade of a HelmRelease can write an unchanged `replicas` again, which gets this warning, but needs no approval in CI. " +
+		"Turning on the autoscaler while the manifest keeps `replicas` gets the warning too, and needs no approval. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
 		"The annotation has no such effect on an AzureManagedMachinePool or on GCP.",
 	Fix:    "Restore the old size, unless you want to delete these machines.",

@@ -40,6 +40,9 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		machines, risk := sizes.ScaleDown(p.Rollout)
 		p.ScaledDown = machines
 		if risk == nil {
+			if warning, found := sizes.NewConflictWarning(p.Rollout); found {
+				warnings.Findings = append(warnings.Findings, warning)
+			}
 			continue
 		}
 		risk.Warning.FormerFile = risk.Warning.File

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Git does not show how far an autoscaler has grown a pool. A pool with replicas: 2 and a maximum of 40 may
@@ -76,10 +77,14 @@ func changedReplicas(before, after size) reduction {
 
 // adviceAboutReplicas is empty unless the pool has both limits, since it would otherwise default to one machine.
 func adviceAboutReplicas(after size) string {
-	if declared := after.scaling.Declared; declared.Min.Exists() && declared.Max.Exists() {
+	if after.hasBothLimits() {
 		return removeReplicasAdvice
 	}
 	return ""
+}
+
+func (s size) hasBothLimits() bool {
+	return s.scaling.Declared.Min.Exists() && s.scaling.Declared.Max.Exists()
 }
 
 // maximumBelowRealSize finds a new or lower maximum that the pool is not known to fit.
@@ -121,4 +126,24 @@ func (s *Reader) ResetWarnings() []model.Finding {
 		warnings = append(warnings, delivery.ScaleDown(pool, after.replicas(), r, why, adviceAboutReplicas(after)))
 	}
 	return warnings
+}
+
+// NewConflictWarning warns if the change gives a pool the autoscaler's limits, and leaves replicas in its manifest.
+// The gate does not count that, because the autoscaler has added no machine yet.
+func (s *Reader) NewConflictWarning(r *rollout.Rollout) (_ model.Finding, found bool) {
+	if !IsScalable(r) || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
+		return model.Finding{}, false
+	}
+	if outcome := s.mgmt.OutcomeOfPool(r); outcome != nil && outcome.IgnoresSize() {
+		return model.Finding{}, false
+	}
+
+	before, after := s.sizeIn(r, s.objectBefore), s.sizeIn(r, s.objectAfter)
+	wanted := after.replicas().Count()
+	addsLimits := after.hasBothLimits() && !before.hasBothLimits()
+	if !addsLimits || wanted == nil || after.scaling.IgnoresReplicas() || !after.mayExceed(*wanted) {
+		return model.Finding{}, false
+	}
+	why := fmt.Sprintf("the change turns on the autoscaler, but the manifest sets replicas, so applying it again can delete every machine that the autoscaler adds above %d", *wanted)
+	return delivery.ScaleDown(after.object, after.replicas(), r, why, removeReplicasAdvice), true
 }

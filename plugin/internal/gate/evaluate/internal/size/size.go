@@ -7,6 +7,7 @@
 //     may exceed, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. Unless
 //     gateScaleDown is false, it also fails as a deletion.
 //   - Upgrading a HelmRelease that writes the replicas of an autoscaled pool: only warns.
+//   - Turning on the autoscaler beside replicas: only warns.
 //   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
 //     deletion.
 //   - Deleting an infrastructure pool or cluster: fails as a deletion.

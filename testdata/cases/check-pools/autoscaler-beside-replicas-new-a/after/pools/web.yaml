@@ -1,0 +1,21 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata:
+  name: gpu
+  namespace: fleet
+  annotations:
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "3"
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "30"
+spec:
+  clusterName: shop
+  replicas: 3
+  selector:
+    matchLabels: {pool: gpu}
+  template:
+    metadata:
+      labels: {pool: gpu}
+    spec:
+      clusterName: shop
+      version: v1.33.2
+      bootstrap: {dataSecretName: join}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: node}
