@@ -92,3 +92,15 @@ func IsReplicas(field []string) bool {
 	}
 	return field[len(field)-1] == "replicas" && !AffectsSpec(field)
 }
+
+// IsAutoscalerMaximum reports whether a field is one of the upper limits of a pool's size that AffectsMachines leaves
+// out. The annotation counts on a pool, an entry of a topology and a worker class, but not on a pool's machines.
+func IsAutoscalerMaximum(field []string) bool {
+	switch {
+	case len(field) < 2, field[0] == "status", field[1] == "template", AffectsSpec(field):
+		return false
+	case field[len(field)-2] == "annotations":
+		return field[len(field)-1] == wellknown.AutoscalerMaxSizeAnnotation
+	}
+	return field[0] == "spec" && field[len(field)-1] == "maxSize"
+}

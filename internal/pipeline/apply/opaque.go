@@ -52,14 +52,20 @@ func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 
 // recordPossibleChange notes a field that may replace machines or resize a pool. The first reason is kept.
 func (o *Outcome) recordPossibleChange(field render.Opaque, keys []string, againstCluster bool) {
-	if render.AffectsMachines(keys) {
+	// Against a cluster every unreadable value differs, edited or not.
+	mayLowerMaximum := !againstCluster && o.hasMaximumAt(keys)
+	if render.AffectsMachines(keys) || mayLowerMaximum {
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueFieldMayChange.With(field.Field, field.Reason))
 		o.Remedy = cmp.Or(o.Remedy, field.Remedy)
 	}
-	// Against a cluster every unreadable value differs, edited or not.
 	if !againstCluster && render.IsReplicas(keys) {
 		o.addHiddenReplicas(field)
 	}
+}
+
+// hasMaximumAt reports whether the head has an autoscaler's maximum in a field. Removing one deletes no machine.
+func (o *Outcome) hasMaximumAt(keys []string) bool {
+	return render.IsAutoscalerMaximum(keys) && kinds.DescribesMachines(o.GroupKind) && manifest.ValueAt(o.Desired[0].Value, keys).Present()
 }
 
 // HiddenChangeAdvice says how to find out whether an object with a WhyMayChange does change.

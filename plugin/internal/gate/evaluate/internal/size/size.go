@@ -19,7 +19,8 @@
 //     pool's verdict is then unknown.
 //   - Removing the size fails the gate. So does a rollout of that pool under --max-machines.
 //
-// The first two do not apply to an autoscaling maximum, or when comparing with a live cluster.
+// New ciphertext for an autoscaling maximum makes the pool's verdict unknown. Neither that nor the first two
+// apply when comparing with a live cluster.
 package size
 
 import (
