@@ -3,8 +3,12 @@ package render
 import (
 	"fmt"
 	"regexp"
+	"strings"
 
 	"github.com/Masterminds/semver/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // helmOfCharts says which Helm the published charts of Argo CD and Flux install by default. A row with UnknownHelm
@@ -38,7 +42,61 @@ func seriesOfChart(c PublishedChart) string {
 		case row.helm == UnknownHelm:
 			return "chart " + v.String()
 		}
-		return fmt.Sprint("chart with Helm ", row.helm)
+		return seriesWithHelm(row.helm)
 	}
 	return "chart " + withinMinor.ReplaceAllString(c.Version, "$1")
+}
+
+func seriesWithHelm(helm Helm) string { return fmt.Sprint("chart with Helm ", helm) }
+
+// fluxInstanceChart has the version of Flux's operator, and not that of Flux.
+const fluxInstanceChart = "flux-instance"
+
+// versionValues are the Helm values that choose the version of the tool which a chart installs. The first that
+// is set counts.
+var versionValues = map[string][]string{
+	"argo-cd":         {"repoServer.image.tag", "global.image.tag"},
+	"flux2":           {"helmController.tag"},
+	fluxInstanceChart: {"instance.distribution.version"},
+}
+
+// seriesOfRelease is seriesOfChart with the values of a release. If those decide the kind of Helm, the chart's
+// version does not matter. Otherwise an edit of either may switch Helm.
+func (t tool) seriesOfRelease(c PublishedChart) string {
+	chosen := chosenVersion(c)
+	kinds := lists.Distinct(lists.Map(versionsChosenBy(c.Name, chosen.Text), t.helmOf))
+	isEveryFlux := c.Name == fluxInstanceChart && chosen.Text == "2.x" // That is the chart's default.
+	switch {
+	case chosen.Text == "", isEveryFlux:
+		return seriesOfChart(c)
+	case len(kinds) != 1:
+		return seriesOfChart(c) + " for " + chosen.Text
+	case chosen.MayBeOverridden:
+		return seriesOfChart(c) + " or " + seriesWithHelm(kinds[0])
+	}
+	return seriesWithHelm(kinds[0])
+}
+
+func chosenVersion(c PublishedChart) ChartValue {
+	if c.Value == nil {
+		return ChartValue{}
+	}
+	for _, path := range versionValues[c.Name] {
+		if value := c.Value(strings.Split(path, ".")...); value.Text != "" {
+			return value
+		}
+	}
+	return ChartValue{}
+}
+
+// versionsChosenBy lists the versions of the tool that a range of Flux releases, or the tag of an image, allows.
+func versionsChosenBy(chart, value string) []version.Version {
+	if chart == fluxInstanceChart {
+		return helmControllersIn(value)
+	}
+	tag, _, _ := strings.Cut(value, "@")
+	if v := version.ParseOrZero(tag); !v.IsZero() {
+		return []version.Version{v}
+	}
+	return nil
 }

@@ -29,3 +29,38 @@ func TestWhichUpgradesOfAChartMaySwitchHelm(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichEditsOfAReleaseMaySwitchHelm(t *testing.T) {
+	type release struct {
+		chartVersion, value string
+		mayBeOverridden     bool
+	}
+	for _, test := range []struct {
+		name, chart string
+		from, to    release
+		maySwitch   bool
+	}{
+		{"another Flux", "flux-instance", release{"0.49.0", "2.7.x", false}, release{"0.49.0", "2.9.x", false}, true},
+		{"another chart for one Flux", "flux-instance", release{"0.48.0", "2.9.x", false}, release{"0.49.0", "2.9.x", false}, false},
+		{"hidden values may choose Flux", "flux-instance", release{"0.48.0", "2.9.x", true}, release{"0.49.0", "2.9.x", true}, true},
+		{"another Flux below hidden values", "flux-instance", release{"0.49.0", "2.7.x", true}, release{"0.49.0", "2.9.x", true}, true},
+		{"the value is removed", "flux-instance", release{"0.49.0", "2.7.x", false}, release{"0.49.0", "", false}, true},
+		{"the default is spelt out", "flux-instance", release{"0.49.0", "", false}, release{"0.49.0", "2.x", false}, false},
+		{"another wide range", "flux-instance", release{"0.49.0", "<2.9", false}, release{"0.49.0", "<2.10", false}, true},
+		{"another helm-controller", "flux2", release{"2.17.2", "v1.4.5", false}, release{"2.17.2", "v1.6.0", false}, true},
+		{"another Argo CD", "argo-cd", release{"9.1.0", "", false}, release{"9.1.0", "v3.5.1", false}, true},
+		{"an Argo CD with the same Helm", "argo-cd", release{"9.1.0", "", false}, release{"9.1.0", "v3.4.5@sha256:abc", false}, false},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			installed := helmController
+			if test.chart == "argo-cd" {
+				installed = argoCD
+			}
+			seriesOf := func(r release) string {
+				value := func(...string) ChartValue { return ChartValue{Text: r.value, MayBeOverridden: r.mayBeOverridden} }
+				return installed.seriesOfRelease(PublishedChart{Name: test.chart, Version: r.chartVersion, Value: value})
+			}
+			assert.Equal(t, test.maySwitch, seriesOf(test.from) != seriesOf(test.to))
+		})
+	}
+}

@@ -190,8 +190,8 @@ func (t tool) installations(u *Unit) []installation {
 	})
 }
 
-// installationsByChart lists a unit's published charts of the tool. Their Helm is unknown, because values
-// can choose another image. A release for a workload cluster does not count.
+// installationsByChart lists a unit's published charts of the tool. Their Helm is unknown, because a patch
+// or the chart's defaults can choose another image. A release for a workload cluster does not count.
 func (t tool) installationsByChart(n *node) []installation {
 	if !n.isPlanned() || n.destination != "" {
 		return nil
@@ -204,7 +204,7 @@ func (t tool) installationsByChart(n *node) []installation {
 			id:           manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, c.Name),
 			title:        "the chart " + c.Name + " of " + n.id.Kind + " " + n.id.Name,
 			chartVersion: c.Version,
-			series:       seriesOfChart(c),
+			series:       t.seriesOfRelease(c),
 		}, true
 	})
 }

@@ -135,4 +135,15 @@ func (info *UnitInfo) lastChart() Chart {
 }
 
 // PublishedChart is a chart with the version or range that a unit asks for.
-type PublishedChart struct{ Name, Version string }
+type PublishedChart struct {
+	Name, Version string
+	// Value, if set, returns the readable Helm value at a path, or "". It needs no download.
+	Value func(path ...string) ChartValue
+}
+
+// ChartValue is a scalar among the Helm values of a release.
+type ChartValue struct {
+	Text string
+	// MayBeOverridden is true if values that cannot be read are merged later.
+	MayBeOverridden bool
+}

@@ -62,6 +62,9 @@ func readPackagedFiles(files []helmFile, c *helm.Chart) []helmFile {
 			out = append(out, f)
 			continue
 		}
+		if c == nil { // The caller wants only the values that are in git.
+			continue
+		}
 		names := []string{f.Name}
 		if isGlob(f.Name) && f.isValuesFile() {
 			matches := lists.Filter(c.FileNames(), func(name string) bool { return doublestar.MatchUnvalidated(f.Name, name) })

@@ -18,7 +18,7 @@ type Release struct {
 	Chart *Chart
 	// Source is the git source that holds the chart. It is nil for a chart from a chart repository.
 	Source *render.Source
-	// ReadValues merges all values that can be read.
+	// ReadValues merges all values that can be read. A published chart is nil if it is not needed.
 	ReadValues func(*helm.Chart) (Values, error)
 	// ReadOverrides is set if a source of values cannot be read. It returns the values that override
 	// that source.
@@ -63,6 +63,9 @@ func (rel *Release) hasUnreadableSource() bool { return rel.ReadOverrides != nil
 // If rendering fails, the output has a render.Gap, which says why, in place of the objects.
 func Plan(r *render.Recipe, rel *Release) {
 	r.UseChart(rel.Chart)
+	if last := len(r.PublishedCharts) - 1; last >= 0 && rel.Source == nil && r.PublishedCharts[last].Value == nil {
+		r.PublishedCharts[last].Value = rel.valueWithoutChart // The caller has just recorded this chart.
+	}
 	if def := r.Definition(); def != nil {
 		rel.Substituted = append(rel.Substituted, def.Secrets...)
 	}

@@ -1,11 +1,14 @@
 package chart
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -156,4 +159,18 @@ func (rel *Release) readDefaultsFile(c *helm.Chart, name string) (text []byte, f
 	}
 	text, err := rel.Source.Tree.ReadFile(name)
 	return text, err == nil
+}
+
+// valueWithoutChart returns a value that the user gives to a published chart. It is empty if the values are invalid,
+// which rendering reports.
+func (rel *Release) valueWithoutChart(keys ...string) render.ChartValue {
+	textIn := func(read func(*helm.Chart) (Values, error)) string {
+		values, err := read(nil)
+		if value, _, _ := unstructured.NestedFieldNoCopy(values, keys...); err == nil && value != nil {
+			return fmt.Sprint(value)
+		}
+		return ""
+	}
+	text := textIn(rel.ReadValues)
+	return render.ChartValue{Text: text, MayBeOverridden: rel.hasUnreadableSource() && textIn(rel.ReadOverrides) != text}
 }

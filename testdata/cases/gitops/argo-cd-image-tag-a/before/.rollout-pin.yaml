@@ -1,0 +1,1 @@
+unrelated: [argo-cd]

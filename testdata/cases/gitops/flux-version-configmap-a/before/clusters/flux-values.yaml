@@ -1,0 +1,6 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: flux-values, namespace: flux-system}
+data:
+  values.yaml: |
+    instance: {distribution: {version: 2.7.x}}
