@@ -369,6 +369,27 @@ func TestApprovalOfABrokenRootCoversNoLaterEditOfAChild(t *testing.T) {
 	gateSince(t, "HEAD", 0, "-f", ".")
 }
 
+func TestApprovalOfAnUnrenderedBaseCoversNoLaterEditOfItsPools(t *testing.T) {
+	const source = "../../../testdata/cases/gitops/input-only-in-change-a/"
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(source+"before")))
+	fixture.CommitOnMain(t, dir)
+	for _, folder := range []string{"apps", "sites"} {
+		require.NoError(t, os.RemoveAll(filepath.Join(dir, folder)))
+	}
+	require.NoError(t, os.CopyFS(dir, os.DirFS(source+"after")))
+	t.Chdir(dir)
+	approveWorkTree(t)
+	edits{"README.md": "Fleet\n"}.write(t)
+	gateSince(t, "HEAD", 0)
+
+	edits{"sites/north/web.yaml": "# The pool is gone.\n"}.write(t)
+	assert.Contains(t, gateSince(t, "HEAD", 1), "the files behind its base")
+	gateSince(t, "HEAD", 1, "--changed-only")
+	approveWorkTree(t)
+	gateSince(t, "HEAD", 0)
+}
+
 func TestTooManyOrdersOfArrivalAreUnknown(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -24,7 +26,7 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	if u == nil {
 		return ofAnySubject
 	}
-	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), ofAnySubject)
+	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), d.editsBehindUnrenderedBase(u), ofAnySubject)
 }
 
 // editedMergedValues returns a supplement if the change edits the values that a late merge key gives an object or an
@@ -68,16 +70,43 @@ func (d *unitDigests) editsOfHiddenChildren(parent *target.Unit) []approval.Supp
 		return nil
 	}
 
+	return []approval.Supplement{{Name: "the files of its children", Digest: d.digestOfEdits(inputFilesOf(children)), Changed: true, OnlyIfRecorded: true}}
+}
+
+// editsBehindUnrenderedBase handles a unit that renders only in the head, such as an ApplicationSet whose cluster
+// Secret the change adds. Nothing shows which pools it had, and its children now read their files. So without this
+// supplement, a later push could remove a pool from those files unseen.
+func (d *unitDigests) editsBehindUnrenderedBase(head *target.Unit) []approval.Supplement {
+	base := head.BaseVersion()
+	if !d.change.ComparesRevisions() || base == nil {
+		return nil
+	}
+	isClosed := func(old render.Gap) bool {
+		return old.StopsBuild() && !slices.ContainsFunc(head.Gaps, func(gap render.Gap) bool { return gap.Reason == old.Reason })
+	}
+	if !slices.ContainsFunc(base.Gaps, isClosed) {
+		return nil
+	}
+
+	children := lists.Filter(d.change.Units.Head, func(u *target.Unit) bool { return target.UnbuiltParentInOtherRevision(u) == base })
+	files := sets.New(inputFilesOf(append(children, base))...).Delete(head.InputFiles...)
+	return []approval.Supplement{{Name: "the files behind its base", Digest: d.digestOfEdits(files.UnsortedList()), Changed: true, OnlyIfRecorded: true}}
+}
+
+func inputFilesOf(units []*target.Unit) []string {
+	return lists.FlatMap(units, func(u *target.Unit) []string { return u.InputFiles })
+}
+
+// digestOfEdits covers those of the files that the change edits.
+func (d *unitDigests) digestOfEdits(files []string) string {
 	var digests []string
-	for _, child := range children {
-		for _, name := range child.InputFiles {
-			// The approval cannot store the digest of its own file.
-			if file, changed := d.change.Files[d.change.WithoutRevision(name)]; changed && !file.HasOnly(approval.IsManifest) {
-				digests = append(digests, file.Digest())
-			}
+	for _, name := range files {
+		// The approval cannot store the digest of its own file.
+		if file, changed := d.change.Files[d.change.WithoutRevision(name)]; changed && !file.HasOnly(approval.IsManifest) {
+			digests = append(digests, file.Digest())
 		}
 	}
-	return []approval.Supplement{{Name: "the files of its children", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
+	return manifest.Hash(lists.SortedUnique(digests)...)
 }
 
 // repairedFolder handles a folder that holds its own Application or Kustomization. If it does not build in
