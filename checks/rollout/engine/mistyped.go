@@ -25,6 +25,9 @@ func typeErrorsIn(o Object) typeErrors {
 	return nil
 }
 
+// MistypedFields is Mistyped for an object of one of Cluster API's own kinds. It returns nil for other kinds.
+func MistypedFields(o Object) []Refusal { return typeErrorsIn(o) }
+
 // Mistyped lists the fields of an object whose values do not fit the Go type of prototype.
 func Mistyped(o Object, prototype any) []Refusal {
 	var out typeErrors

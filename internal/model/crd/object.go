@@ -26,6 +26,11 @@ func Unstructured(o *model.Object) (data map[string]any, ok bool) {
 	return data, true
 }
 
+// Generated converts an object that has no manifest, because a ClusterClass generates it, for a Schema.
+func Generated(data map[string]any) *model.Object {
+	return model.NewObject(nodeFor(data, original{node: &yaml.Node{}}), model.Origin{})
+}
+
 // WithSpec returns a copy of the object with another spec, such as the result of defaulting. That spec is
 // unstructured data, but findings need lines in the user's file. So unchanged values keep their position
 // and spelling, and new values get the position of their parent.

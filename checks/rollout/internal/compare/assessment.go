@@ -42,6 +42,7 @@ type assessment struct {
 	classUnchangedCache map[className]bool
 	dependenciesByClass map[classChange][]model.Reference
 	sharedSettings      settingsStore
+	generatedSchemas    generatedSchemas
 	fingerprintBuffer   []byte
 	fieldNames          FieldNames // only for standalone pools, because topologies run concurrently
 }

@@ -38,6 +38,8 @@ type Input struct {
 	Pins bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field and reason.
 	Rejected []model.Finding
+	// CRDs are those that the user has supplied. They replace the built-in schemas of generated objects.
+	CRDs []*model.Object
 	// Admitted are the objects whose refusals the user has accepted as mistaken. Their pools are judged as
 	// if the cluster took the edit.
 	Admitted map[model.Reference]bool

@@ -50,6 +50,11 @@ func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
 	for _, path := range slices.Sorted(maps.Keys(after.Templates)) {
 		refusals = append(refusals, newlyBrokenRules(before.Templates[path], after.Templates[path])...)
 	}
+	for _, violation := range p.topology.schemaRefusals(before, after) {
+		if !slices.ContainsFunc(refusals, func(r engine.Refusal) bool { return r.Field == violation.Field }) {
+			refusals = append(refusals, violation)
+		}
+	}
 	return refusals
 }
 

@@ -10,7 +10,7 @@ import (
 var generatedRefused = Rule{Meta: model.Meta{
 	ID: "admission/generated-refused", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByController, IfStanding: model.WarnsUnlessWorse,
 	Title: "An object that Cluster API generates from the Cluster would be refused",
-	Why: "Cluster API generates the control plane and the worker pools from a Cluster and its ClusterClass. The API server accepts this Cluster, but a webhook refuses one of the generated objects, or a patch of the ClusterClass cannot calculate its value, for example because the Cluster omits a variable. " +
+	Why: "Cluster API generates the control plane and the worker pools from a Cluster and its ClusterClass. The API server accepts this Cluster, but a webhook or the schema of a kubeadm kind refuses one of the generated objects, or a patch of the ClusterClass cannot calculate its value, for example because the Cluster omits a variable. " +
 		"Every reconcile of the Cluster's topology then fails, which also blocks all other changes to the Cluster.",
 	Fix:    "Correct the value of the refused field. It comes from the Cluster's spec.topology, or from a template or patch of the ClusterClass.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the generated objects; the providers' source",

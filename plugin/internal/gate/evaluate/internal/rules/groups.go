@@ -150,6 +150,7 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Base:     mgmt.Base,
 		Whole:    mgmt.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
+		CRDs:     in.Admission.CRDs,
 		Admitted: in.Admitted,
 		Removed:  lists.Filter(mgmt.Scope.RemovedPools, mgmt.ShouldReport),
 		Gone:     in.Deleted,
