@@ -71,6 +71,22 @@ func isFurtherInBase(o *apply.Outcome) bool { return o.Of != nil && belongsInBas
 
 func isPoolOrCluster(o *apply.Outcome) bool { return kinds.HasVerdict(o.GroupKind) }
 
+// BaseWithLostPools adds to Base the pools and Clusters that only look removed, because their unit has no output in
+// the head. They count towards the limit on machines, so their labels and annotations can exempt them.
+func (s *Scope) BaseWithLostPools() *model.Snapshot {
+	hasNoOutput := func(u *target.Unit) bool { return len(u.Objects) == 0 && u.IsUnbuilt() }
+	lost := lists.FilterMap(s.orderedOutcomes, func(o *apply.Outcome) (*model.Object, bool) {
+		if o.LostBy(hasNoOutput) == nil || !isPoolOrCluster(o) {
+			return nil, false
+		}
+		return o.Old[0], true
+	})
+	if len(lost) == 0 {
+		return s.Base
+	}
+	return s.Base.With(lost...)
+}
+
 // isInReport is false for an object that the rules may read, but that gets no verdict in this scope.
 func (s *Scope) isInReport(o *apply.Outcome) bool { return !s.unreported[o.Reference] }
 

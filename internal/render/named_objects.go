@@ -137,3 +137,6 @@ func mayCutText(text string) bool {
 	}
 	return strings.Contains(text, "{{") || strings.Contains(text, "delimiter") || strings.ContainsAny(text, "$\\!\x00")
 }
+
+// IsLocal reports whether a unit needs nothing but the files of its revision.
+func (u *Unit) IsLocal() bool { return u.node != nil && u.node.isLocal() }

@@ -27,6 +27,9 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	if o := cmp.Or(in.removedObject(r), manifest); o != nil {
 		fallback = o.At(o.Value)
 	}
+	if in.UnrenderedUnit != nil && in.UnrenderedUnit(r) != nil { // Only the base has the pool's manifest.
+		fallback = in.UnrenderedUnit(r).Position
+	}
 	f.Position = r.FindingPosition(fallback)
 	if r.GatedScaleDown != nil {
 		return aboutScaleDown(f, r.GatedScaleDown)

@@ -37,6 +37,9 @@ func wavesAdvice() string {
 // limitAdvice says how to bring a change within --max-machines. For a deletion it first says how to avoid the
 // loss, because an edit such as kustomize's namePrefix deletes objects by accident.
 func (in *Input) limitAdvice() string {
+	if advice := in.unrenderedAdvice(); advice != "" {
+		return advice
+	}
 	deleted := lists.Filter(slices.Collect(in.causedRollouts), isCertainlyDeleted)
 	if slices.ContainsFunc(deleted, deletesCluster) {
 		return "to keep the cluster, restore its objects with their old names and namespace; only if you mean to delete it, " + in.sizeAdvice()
@@ -48,6 +51,30 @@ func (in *Input) limitAdvice() string {
 		}
 	}
 	return in.sizeAdvice()
+}
+
+// unrenderedAdvice is for a change that exceeds the limit only with the pools of a unit that no longer renders, so
+// that splitting the change would not help. It is "" for any other change.
+func (in *Input) unrenderedAdvice() string {
+	if in.UnrenderedUnit == nil {
+		return ""
+	}
+	rendered := *in
+	rendered.Rollouts = lists.Filter(in.Rollouts, func(r rollout.Rollout) bool { return in.UnrenderedUnit(r) == nil })
+	lost := lists.Filter(in.Rollouts, func(r rollout.Rollout) bool { return in.UnrenderedUnit(r) != nil })
+	if len(lost) == 0 || rendered.worstCaseCount().mayExceed(*in.MaxMachines) {
+		return ""
+	}
+
+	unit, worstCase := in.UnrenderedUnit(lost[0]), in.worstCaseCount()
+	remedy := "suppress " + TooManyID + " for " + poolNames(lost) + " in a pull request of its own"
+	if !worstCase.hasUnknownSize {
+		remedy = raiseAdvice(worstCase.machines)
+	}
+	if unit.How != "" {
+		remedy = unit.How + "; or " + remedy
+	}
+	return "all machines of " + unit.Kind + " " + unit.Name + " count while it is not rendered, so " + remedy
 }
 
 // sizeAdvice says how to split a change, or which limit it needs. It plans for the worst case, because pools that

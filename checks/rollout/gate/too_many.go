@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -179,7 +180,7 @@ func (in *Input) possibleExcess() (model.Finding, bool) {
 		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		if worstCase.hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may exceed the limit of %d %s, because the input does not show the size of a pool that may roll", *in.MaxMachines, limitNames)
-			f.Fix.Description = in.unknownSizeAdvice() + ", or " + f.Fix.Description
+			f.Fix.Description = cmp.Or(in.unrenderedAdvice(), in.unknownSizeAdvice()+", or "+f.Fix.Description)
 		}
 
 		return f, true

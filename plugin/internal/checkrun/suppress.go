@@ -79,7 +79,7 @@ func (req *Request) allSuppressions(change *pipeline.Change, extra extraChecks) 
 	suppressible = suppressible.With(extra.headSuppressions)
 	for _, s := range change.Scopes {
 		if s.Base != nil {
-			suppressible.Snapshots = append(suppressible.Snapshots, s.Base)
+			suppressible.Snapshots = append(suppressible.Snapshots, s.BaseWithLostPools())
 		}
 	}
 	return suppressible
@@ -90,7 +90,7 @@ func baseSuppressions(change *pipeline.Change, all suppression.RunInputs) suppre
 	inBase := suppression.RunInputs{Clock: all.Clock, Identities: all.Identities}
 	for _, s := range change.Scopes {
 		if s.Base != nil {
-			inBase.Snapshots = append(inBase.Snapshots, s.Base)
+			inBase.Snapshots = append(inBase.Snapshots, s.BaseWithLostPools())
 		}
 	}
 	return inBase

@@ -28,6 +28,8 @@ type possibleRollout struct {
 	definition *apply.Outcome
 	// request is the approval that the change of the definition needs. It is nil if there is none.
 	request *approvalRequest
+	// lostBy is set if there is no further definition, but the pool's unit no longer renders; see lost_pools.go.
+	lostBy *target.Unit
 }
 
 // requestIndex has the approvals that changed objects and units need.
@@ -63,6 +65,9 @@ var dependsOnDefinition = wording.Phrase{
 }
 
 func (r possibleRollout) reason() wording.Reason {
+	if r.lostBy != nil {
+		return wording.Unstored("it may roll, because " + r.lostBy.String() + " is not rendered after this change")
+	}
 	if r.definition.Role == target.OtherHelmOutput {
 		return r.definition.WhyMayChange
 	}
@@ -72,6 +77,9 @@ func (r possibleRollout) reason() wording.Reason {
 // needsNote is false if a note under "Not evaluated" would only repeat two other places: the verdict of a NodePool
 // includes its reason, and a changed object that needs an approval has a note of its own.
 func (r possibleRollout) needsNote() bool {
+	if r.lostBy != nil { // The unit has its own finding.
+		return false
+	}
 	return !r.pool.IsNodePool() || r.request == nil || r.definition.Role == target.OtherHelmOutput
 }
 

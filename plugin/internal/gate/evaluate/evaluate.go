@@ -75,6 +75,9 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
 	requests := indexRequests(changes)
 	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
+	if options.Limits.MaxMachines != nil {
+		mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withLostPools(evaluated, requests, unrendered) })
+	}
 
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
 	var predictions []Prediction

@@ -39,6 +39,8 @@ type gatekeeper struct {
 	// unaccounted are the changes with an unknown effect, which need an approval.
 	unaccounted     []approvalRequest
 	neededByRequest map[approvalRequest]*neededApproval
+	// lostPools are the pools whose units no longer render, by the objects that define them. run sets it.
+	lostPools map[model.Reference]possibleRollout
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
 	// mayHaveWholeUnitApprovals is true if a changed unit patches a remote base that is not downloaded. An
@@ -89,6 +91,7 @@ func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (
 		return g.gateCluster(mgmtResults[0], g.limits, g.unaccounted, unreadable)
 	}
 
+	g.lostPools = indexLostPools(mgmtResults)
 	parts, approvals, err := g.gateEachCluster(mgmtResults)
 	if err != nil {
 		return gatedVerdicts{}, err

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // A pool that only may roll counts towards --max-machines too. If the limit may be exceeded, such a pool fails with
@@ -38,6 +39,11 @@ func (g *gatekeeper) limitInput(joined Verdicts, approver gate.Approver) *gate.I
 	if total.Active() { // --max-machines is set
 		ownObjects := func(scope *pipeline.Scope) []*model.Object { return lists.Filter(scope.Desired.All(), scope.Reports) }
 		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
+	}
+	if len(g.lostPools) > 0 {
+		total.UnrenderedUnit = func(r rollout.Rollout) *gate.Unit { return g.lostPools[verdict.DefinitionOf(&r)].request }
+		// A finding must be about the pool's own manifest, because a suppression may name that.
+		total.New = total.New.With(manifestsOf(g.lostPools)...)
 	}
 	pools := joined.allPools(total.New, total.Base)
 	total.Rollouts = withScaleDownsAsDeletions(pools)

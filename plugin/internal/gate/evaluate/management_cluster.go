@@ -41,6 +41,8 @@ type mgmtResult struct {
 	// of a changed object covers.
 	alternatives alternativeResults
 	coveredPools []possibleRollout
+	// lostPools are those of the base whose units no longer render.
+	lostPools []delivered.LostPool
 
 	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
@@ -156,6 +158,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 		locator:       locator,
 		harmfulStates: slices.Concat(intermediateRollouts, intermediateScaleDowns),
 		former:        former,
+		lostPools:     amended.Lost,
 	}
 }
 

@@ -28,22 +28,22 @@ func Amend(in Input) Result {
 	unreadableReplicaCounts := HiddenSizes(mgmt)
 	result.Findings = append(result.Findings, lists.Map(unreadableReplicaCounts, HiddenSize.Warning)...)
 
-	pools := verdictsToRevise(in)
+	pools, lost := verdictsToRevise(in)
 	result.Findings = append(result.Findings, appliedTwiceFindings(mgmt, pools)...)
 	remarks, notEvaluated := reviseVerdicts(in, pools)
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
 	remarks.Notes = slices.Concat(lists.Distinct(remarks.UnprunedNotes), keptPoolNotes(mgmt, pools))
 
 	pools = withClustersCountedOnce(mgmt.Scope, pools, remarks.MayBeDeleted)
-	return Result{Pools: pools, RuleResult: result, Remarks: remarks}
+	return Result{Pools: pools, Lost: lost, RuleResult: result, Remarks: remarks}
 }
 
 // verdictsToRevise adds verdicts for the deleted objects that the rules did not judge, such as a single Machine.
-// It drops the pools that only look deleted because their release no longer renders.
-func verdictsToRevise(in Input) []verdict.Pool {
+// It sets aside the pools that only look deleted because their release no longer renders.
+func verdictsToRevise(in Input) ([]verdict.Pool, []LostPool) {
 	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(in.Mgmt))
 	pools = append(pools, verdictsForDeletedClusters(in, pools)...)
-	return in.WithoutOutput.withoutPools(in.Mgmt.Scope, pools)
+	return in.WithoutOutput.setPoolsAside(in.Mgmt.Scope, pools)
 }
 
 // Input is what the rules said about one management cluster.
@@ -65,6 +65,8 @@ type Result struct {
 	Pools      []verdict.Pool
 	RuleResult model.Result
 	Remarks    Remarks
+	// Lost are the pools that Pools lacks because their units no longer render.
+	Lost []LostPool
 }
 
 // Remarks are what the gate and the report need to know beside the verdicts.

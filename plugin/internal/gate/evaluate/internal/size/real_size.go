@@ -98,3 +98,21 @@ func (s *Reader) sizeMayDrift(r *rollout.Rollout, state size) bool {
 	}
 	return state.scaling.Autoscaled()
 }
+
+// MostInTopology returns how many machines the topology of a Cluster may have before the change. It is 0 if a
+// worker pool has neither replicas nor a maximum.
+func (s *Reader) MostInTopology(r *rollout.Rollout) int {
+	cluster := s.objectBefore(verdict.DefinitionOf(r))
+	topology := cluster.Find("spec", "topology")
+	most := ptr.Deref(topology.Find("controlPlane", "replicas").Count(), 1)
+	for _, list := range model.WorkerLists {
+		for _, entry := range topology.Find("workers", list.Field).Items() {
+			pool := size{object: cluster, scaling: poolspec.ScalingOfEntry(cluster, list.Kind.Kind, entry, s.objectBefore)}
+			if pool.current() == nil && pool.maximum() == nil {
+				return 0
+			}
+			most += max(ptr.Deref(pool.current(), 0), ptr.Deref(pool.maximum(), 0))
+		}
+	}
+	return most
+}

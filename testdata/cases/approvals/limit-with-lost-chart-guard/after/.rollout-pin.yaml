@@ -1,0 +1,2 @@
+maxMachines: 10
+ignorePaths: [charts]
