@@ -99,6 +99,8 @@ func isPatchedIn(spec, template model.Value, field string) bool {
 		return !crd.Equal(spec.Follow(field[:dot]), template.Follow(field[:dot])) // The mapping lacks a required field.
 	}
 	value := spec.Follow(field)
-	isEmptyStruct := value.IsMap() && crd.IsEmpty(value) // Converting a template through its Go type can leave these.
-	return !isEmptyStruct && !crd.Equal(value, template.Follow(field))
+	// Converting a template through its Go type can leave an empty map. An empty list does not count either, because
+	// the classes that the vSphere provider ships and tests write `files: []` for later patches to append to.
+	isEmptyCollection := !value.IsScalar() && crd.IsEmpty(value)
+	return !isEmptyCollection && !crd.Equal(value, template.Follow(field))
 }
