@@ -14,6 +14,14 @@ import (
 // in their names all roll alike. They get the same fingerprint, and only one of them is evaluated. The
 // result is nil for a Cluster that must be evaluated by itself.
 func (t *topology) fingerprint() []byte {
+	ofInputs := t.fingerprintOfInputs()
+	if ofInputs != nil && t.mayHaveHiddenVariables() { // An empty variable is then not refused.
+		return append(ofInputs, " hidden"...)
+	}
+	return ofInputs
+}
+
+func (t *topology) fingerprintOfInputs() []byte {
 	if !shortcut.Allowed() { // tests compare the results with and without sharing
 		return nil
 	}

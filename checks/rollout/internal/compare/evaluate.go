@@ -40,6 +40,8 @@ type Input struct {
 	Rejected []model.Finding
 	// CRDs are those that the user has supplied. They replace the built-in schemas of generated objects.
 	CRDs []*model.Object
+	// HasHiddenValues reports whether Helm values that cannot be read may set fields of an object. It may be nil.
+	HasHiddenValues func(*model.Object) bool
 	// Admitted are the objects whose refusals the user has accepted as mistaken. Their pools are judged as
 	// if the cluster took the edit.
 	Admitted map[model.Reference]bool

@@ -72,8 +72,14 @@ func (t *topology) schemaRefusalsOf(old, desired engine.Object) []engine.Refusal
 	}
 	return lists.Filter(refusals, func(r engine.Refusal) bool {
 		field, inSpec := strings.CutPrefix(r.Field, "spec.")
-		return inSpec && isPatchedIn(generated.Find("spec"), template, field)
+		mayBeFilled := crd.IsEmpty(generated.Follow(r.Field)) && t.mayHaveHiddenVariables()
+		return inSpec && !mayBeFilled && isPatchedIn(generated.Find("spec"), template, field)
 	})
+}
+
+// mayHaveHiddenVariables reports whether a variable that looks empty may get its value from outside git.
+func (t *topology) mayHaveHiddenVariables() bool {
+	return t.assessment.HasHiddenValues != nil && t.assessment.HasHiddenValues(t.new)
 }
 
 func (m *assessment) validateGenerated(desired *model.Object, old engine.Object) []crd.Violation {

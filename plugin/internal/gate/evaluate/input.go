@@ -6,8 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
@@ -109,13 +107,7 @@ func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 			return outcome != nil && outcome.UsesServerSideApply()
 		},
 		MayBeHidden: func(o *model.Object, field string) bool {
-			outcome := mgmt.Scope.Outcome(o.Reference())
-			return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, mayHaveHiddenFields) || rules.MayBeOverlaid(mgmt, o.Reference(), field)
+			return mgmt.HasHiddenValues(o) || rules.MayBeOverlaid(mgmt, o.Reference(), field)
 		},
 	}
-}
-
-// mayHaveHiddenFields reports whether a chart renders the object, and inputs that cannot be read may add to it.
-func mayHaveHiddenFields(o target.DeliveredObject) bool {
-	return o.Origin.Template != "" && slices.ContainsFunc(o.Unit.Gaps, func(gap render.Gap) bool { return gap.Extent == render.OnlyFields })
 }

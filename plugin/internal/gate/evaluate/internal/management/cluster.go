@@ -9,6 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -81,6 +83,14 @@ func (c Cluster) IsNew(ref model.Reference) bool {
 // IsUnaffected reports whether an object, and all that it depends on, is the same in two compared revisions.
 func (c Cluster) IsUnaffected(ref model.Reference) bool {
 	return c.Change.ComparesRevisions() && !c.Scope.IsAffected(ref)
+}
+
+// HasHiddenValues reports whether a chart renders an object, and inputs that cannot be read may add to it.
+func (c Cluster) HasHiddenValues(o *model.Object) bool {
+	outcome := c.Scope.Outcome(o.Reference())
+	return outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, func(rendered target.DeliveredObject) bool {
+		return rendered.Origin.Template != "" && slices.ContainsFunc(rendered.Unit.Gaps, func(gap render.Gap) bool { return gap.Extent == render.OnlyFields })
+	})
 }
 
 // Existing returns the objects that may exist now: the base, and if that is partial, the desired

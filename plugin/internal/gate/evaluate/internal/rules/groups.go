@@ -162,6 +162,8 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(mgmt.Base, o) },
 		Steps:    func(cluster *model.Object) []plan.Step { return steps[cluster] },
 		Refused:  func(cluster *model.Object) bool { return refused[cluster] },
+
+		HasHiddenValues: mgmt.HasHiddenValues,
 	})
 }
 

@@ -1,0 +1,13 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: shop, namespace: fleet}
+spec:
+  topology:
+    classRef: {name: general}
+    version: v1.33.1
+    controlPlane: {replicas: 3}
+    workers:
+      machineDeployments:
+      - {class: worker, name: web, replicas: 4}
+    variables:
+    - {name: proxy, value: "{{ .Values.proxy }}"}
