@@ -150,6 +150,7 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Base:     mgmt.Base,
 		Whole:    mgmt.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
+		CRDs:     in.Admission.CRDs,
 		Admitted: in.Admitted,
 		Removed:  lists.Filter(mgmt.Scope.RemovedPools, mgmt.ShouldReport),
 		Gone:     in.Deleted,
@@ -161,6 +162,8 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(mgmt.Base, o) },
 		Steps:    func(cluster *model.Object) []plan.Step { return steps[cluster] },
 		Refused:  func(cluster *model.Object) bool { return refused[cluster] },
+
+		HasHiddenValues: mgmt.HasHiddenValues,
 	})
 }
 

@@ -7,6 +7,7 @@
 //     may exceed, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. Unless
 //     gateScaleDown is false, it also fails as a deletion.
 //   - Upgrading a HelmRelease that writes the replicas of an autoscaled pool: only warns.
+//   - Turning on the autoscaler beside replicas: only warns.
 //   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
 //     deletion.
 //   - Deleting an infrastructure pool or cluster: fails as a deletion.
@@ -18,7 +19,8 @@
 //     pool's verdict is then unknown.
 //   - Removing the size fails the gate. So does a rollout of that pool under --max-machines.
 //
-// The first two do not apply to an autoscaling maximum, or when comparing with a live cluster.
+// New ciphertext for an autoscaling maximum makes the pool's verdict unknown. Neither that nor the first two
+// apply when comparing with a live cluster.
 package size
 
 import (
