@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
@@ -29,12 +31,23 @@ func (c *Change) unsettledPoolAdvice(p *Pool) string {
 		return "remove the annotation that defers the pool's upgrade, in a change that keeps spec.topology.version; " + c.waitAdvice("the pool", wanted)
 	case manualReason == pausedReason:
 		return "unpause the pool in a change that keeps spec.topology.version; " + c.waitAdvice("the pool", wanted)
+	case hasWantedSpec && manualReason != "" && c.hasMembers(p):
+		return poolspec.OnDeleteAdviceForMembers + "; " + c.waitAdvice("the pool", wanted)
 	case hasWantedSpec && manualReason != "":
 		return "delete the pool's outdated Machines one at a time, because the strategy OnDelete does not; " + c.waitAdvice("the pool", wanted)
 	case c.stability.controlPlaneReason != "":
 		return c.waitAdvice("the pool", wanted) // The pool waits for the control plane, whose advice has the way out.
 	}
 	return c.waitAdvice("the pool", wanted) + failedUpgradeAdvice()
+}
+
+// hasMembers reports whether etcd may need the Machines of an existing pool that the change keeps.
+func (c *Change) hasMembers(p *Pool) bool {
+	var class *model.Object
+	if c.class != nil {
+		class = c.class.Object
+	}
+	return poolspec.EntryHasMembers(p.New.Value, class, p.worker.Object)
 }
 
 // failedUpgradeAdvice continues the advice for a refused version. After a failed upgrade, waiting does not help,

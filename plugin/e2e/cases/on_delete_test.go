@@ -36,10 +36,10 @@ func TestOnDeleteAsksBeforeItAdvisesADeletion(t *testing.T) {
 			want: `skip-remediation, so find out why before you have it replaced$`,
 		},
 		{name: "the Cluster is paused", edits: []dumpEdit{{"Cluster", "shop", "{spec: {paused: true}}"}}, want: "delete no Machine during the pause"},
-		{name: "one Machine is Rancher's member", edits: []dumpEdit{{"Machine", "shop-md-0-a-2", ofEtcd}}, want: "does not show that etcd can spare a member"},
+		{name: "one Machine is Rancher's member", edits: []dumpEdit{{"Machine", "shop-md-0-a-2", ofEtcd}}, want: "etcd may not be able to spare a member"},
 		{
 			name: "the pool has Rancher's members", edits: []dumpEdit{{"MachineDeployment", "shop-md-0", fmt.Sprintf("{spec: {template: %s}}", ofEtcd)}},
-			want: "does not show that etcd can spare a member",
+			want: "etcd may not be able to spare a member",
 		},
 	} {
 		t.Run(row.name, func(t *testing.T) {

@@ -159,6 +159,14 @@ func (p Pool) FailingPreflight() string { return p.assessment.failingPreflight(p
 // InTopology reports whether the topology of a Cluster generates the pool.
 func (p Pool) InTopology() bool { return p.pool.topology != nil }
 
+// HasMembers reports whether the pool's Machines are members of a control plane, which etcd may need.
+func (p Pool) HasMembers() bool {
+	if !p.InTopology() {
+		return poolspec.HasMembers(p.Object)
+	}
+	return p.pool.isControlPlaneEntry() || poolspec.EntryHasMembers(p.Entry(), p.Class(), p.Observed())
+}
+
 // Entry is the pool's part of spec.topology. It is absent for a standalone pool.
 func (p Pool) Entry() model.Value {
 	if p.Object != p.pool.new { // It shares the result of another Cluster.

@@ -20,9 +20,8 @@ var onDelete = Rule{Meta: model.Meta{
 		return
 	}
 	f := p.Finding(p.Entry(), "the machines of "+p.Title()+" would keep their old configuration until you delete them, because the pool has the strategy OnDelete")
-	if !p.InTopology() && poolspec.HasMembers(p.Object) { // The rule's own fix is for workers.
-		f = withAdvice(f, "etcd may not be able to spare a member, so replace the machines one at a time by your provider's procedure, "+
-			"or change the strategy to RollingUpdate, which replaces them all")
+	if p.HasMembers() { // The rule's own fix is for workers.
+		f = withAdvice(f, poolspec.OnDeleteAdviceForMembers)
 	}
 	out.Report(f)
 })}

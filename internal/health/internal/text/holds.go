@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
@@ -75,8 +76,7 @@ func AdviceIfOutdatedMustStay(t *tree.Tree) string {
 
 	decision := cause.DecideDeletion(t, outdated[first])
 	if decision == cause.EtcdMayNeedMember || decision == cause.EtcdNeedsMember {
-		return "the input does not show that etcd can spare a member, so replace the old machines one at a time by your provider's procedure, " +
-			"or change the strategy to RollingUpdate, which replaces them all"
+		return poolspec.OnDeleteAdviceForMembers
 	}
 
 	advice := onDeleteReplaces + ", but " + WhyNotToDelete(t, outdated[first], decision)
