@@ -92,7 +92,7 @@ func TestNoStepIsCut(t *testing.T) {
 
 			markdown, err := pool.run(firstRunOf(t, name, "-o", "markdown"))
 			require.NoError(t, err)
-			assert.Len(t, regexp.MustCompile(`(?m)^- \d\\?\. `).FindAll(markdown.Stdout, -1), len(lists.Filter(steps, numberedStep.MatchString)))
+			assert.Len(t, regexp.MustCompile(`(?m)^- \d\\\. `).FindAll(markdown.Stdout, -1), len(lists.Filter(steps, numberedStep.MatchString)))
 			assert.Regexp(t, "\n  <br>`[^`]*(member.list|members)`\n", string(markdown.Stdout))
 
 			// In 40 columns, the steps alone take more than the 50 lines.
@@ -117,6 +117,23 @@ func rowsOn(screen string, columns int) int {
 		rows += 1 + max(len(strings.TrimRight(line, "\r\n"))-1, 0)/columns
 	}
 	return rows
+}
+
+func TestALeftoverMemberDoesNotContradictTheSteps(t *testing.T) {
+	advice := strings.Join(adviceOf(t, "own-etcd-member-twins"), "\n")
+
+	assert.Regexp(t, `(?s)keep the members of all Machines for now;[^\n]*that has no Machine.*\n7\. Remove the member`, advice)
+}
+
+func TestAMachineGetsTimeToJoinBeforeItsRemoval(t *testing.T) {
+	assert.Contains(t, adviceWithPrefix(t, "late-steps-a", "1. "), "time to join")
+}
+
+func TestRancherLinksToTheStepsOfTheGuide(t *testing.T) {
+	report, err := pool.run(firstRunOf(t, "rancher-etcd-a"))
+	require.NoError(t, err)
+
+	assert.Contains(t, string(report.Stdout), "/docs/guides/recover.md#a-control-plane\n")
 }
 
 func TestEtcdctlFitsTheControlPlane(t *testing.T) {

@@ -65,7 +65,7 @@ func etcdctlTools(where, etcdctl string) etcdTools {
 	return etcdTools{
 		list:        etcdAction{how: where, command: etcdctl + " member list"},
 		health:      etcdAction{how: ": run that command with `endpoint health --cluster` in place of `member list`"},
-		remove:      etcdAction{how: ": run that command with `member remove ID`"},
+		remove:      etcdAction{how: ": run that command with `member remove ID` in place of `member list`"},
 		memberKey:   "ID",
 		usesEtcdctl: true,
 	}

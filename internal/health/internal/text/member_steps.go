@@ -47,6 +47,9 @@ func (s memberStep) lines(text, command string) []string {
 	return []string{step + ":", command}
 }
 
+// becauseOfQuorum ends a warning against a deletion and a revert. Both end the host, although it may vote in etcd.
+const becauseOfQuorum = ", because either can cost etcd its quorum."
+
 // stepsForMember ends the advice for a failed member of a control plane that the input does not prove spare. It
 // has no command that deletes the Machine, because etcd itself must decide when the user acts.
 //
@@ -69,7 +72,7 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 	situation = strings.ToUpper(situation[:1]) + situation[1:]
 	firstSteps := slices.Concat(
 		saveMachine.lines(howToSave(t, m), ""),
-		backUpEtcd.lines("", ""),
+		backUpEtcd.lines(", as docs/guides/recover.md describes", ""),
 		confirmFailure.lines(": run explain against the cluster. Go on only if that fresh report has these steps for this Machine, and take no break", ""),
 	)
 	if t.HasExternalEtcd() {
@@ -90,7 +93,7 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 	tools := etcdToolsOf(t)
 	return Ending{
 		Warning: situation + ", and etcd may need it. Before the last step, do not delete it and do not " + forbidden +
-			", because its host would end unchecked." + tools.untestedNote(),
+			becauseOfQuorum + tools.untestedNote(),
 		Lines: slices.Concat(firstSteps, stepsInEtcd(tools, m),
 			finish.lines(": list the members again, and stop if one is on that host or on an unknown one. "+editOrDelete(t, m), "")),
 	}
@@ -100,7 +103,7 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 // hide a broken cloud controller manager: the Node would keep its taint, and each further Node would fail alike.
 func stepForNodeWithoutID(m *tree.Object) Ending {
 	return Ending{
-		Warning: "Do not delete " + kindAndName(m.Object) + ", and do not revert an edit of the control plane, because its host may then end while it votes in etcd.",
+		Warning: "Do not delete " + kindAndName(m.Object) + ", and do not revert an edit of the control plane" + becauseOfQuorum,
 		Lines: saveMachine.lines(". If a cloud controller manager is meant to set the provider ID, repair that controller. "+
 			"Only if none is, set spec.providerID of "+kindAndName(m.Node.Object)+" in the workload cluster to the Machine's. "+
 			"In both cases, do nothing else and run explain again, because the Machine may then replace an old member", ""),
@@ -122,7 +125,8 @@ func howToSave(t *tree.Tree, m *tree.Object) string {
 	case cause.HasOldError(t, m):
 		return ifNodeLacksID
 	}
-	return fixCause + ifNodeLacksID
+	// A Machine that joins during the later steps can cost the quorum, and the fix makes that likely.
+	return fixCause + ", and give the host time to join" + ifNodeLacksID
 }
 
 // stepsInEtcd take a member out of etcd before its Machine goes. A check of health is not enough, because two healthy

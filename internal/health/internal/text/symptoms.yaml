@@ -15,7 +15,8 @@
 # etcd and the control plane
 - phrases: [does not have a corresponding machine, etcd members does not match the list of machines]
   means: the members of etcd and the Machines differ
-  fix: compare etcdctl member list with the Machines, and keep the member of a Machine that only lacks its Node; back up etcd, then remove a member whose host is gone (etcdctl member remove) and its Node
+  # The numbered steps for a failed Machine may follow, and only they may remove its member.
+  fix: compare the members of the workload cluster's etcd with the Machines, and keep the members of all Machines for now; back up etcd, then remove a member whose host is gone and that has no Machine (etcdctl member remove), and its Node
 - phrases: [have an etcd member for node, missing etcd member]
   means: a machine is not a member of etcd
   fix: check etcd's flags and its log on that machine

@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -47,7 +48,7 @@ func (m *markdown) writePoolPage(head explain.List, sections []explain.List) (ta
 			if display.IsCommand(item) { // It belongs to the step before it.
 				m.printf("  <br>%s\n", escapeMarkdown(commandAsCode(item)))
 			} else {
-				m.printf("- %s\n", escapeMarkdown(item))
+				m.printf("- %s\n", stepNumber.ReplaceAllString(escapeMarkdown(item), `$1\. `))
 			}
 		}
 		m.writeMachines(section.Machines)
@@ -59,6 +60,9 @@ func (m *markdown) writePoolPage(head explain.List, sections []explain.List) (ta
 	}
 	return tagged
 }
+
+// stepNumber begins a numbered step. Unless it is escaped, it starts a nested list, whose 4 GitHub shows as "iv".
+var stepNumber = regexp.MustCompile(`^(\d+)\. `)
 
 // commandAsCode puts a line of advice into backticks if it is a command.
 func commandAsCode(line string) string {

@@ -25,7 +25,7 @@ func (p poolPage) guideSection(s display.Style) pageSection {
 	switch {
 	case p.nodePool != nil:
 		guide += "#a-nodepool"
-	case poolname.IsControlPlaneKind(p.Kind):
+	case poolname.IsControlPlaneKind(p.Kind), p.ending().HasSteps():
 		guide += "#a-control-plane"
 	}
 	// An address that a narrow terminal breaks is hard to copy.
