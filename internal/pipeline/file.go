@@ -55,6 +55,9 @@ func (f ChangedFile) IsChartData() bool {
 	return discover.IsChartData(f.head.Tree, f.name) || discover.IsChartData(f.base.Tree, f.name)
 }
 
+// IsInFolderOfController reports whether a Flux or Argo CD object builds a folder above the file.
+func (f ChangedFile) IsInFolderOfController() bool { return f.head.IsInFolderOfController(f.name) }
+
 // IsChartTest reports whether the file belongs to the tests of a chart.
 func (f ChangedFile) IsChartTest() bool { return discover.IsChartTest(f.head.Tree, f.name) }
 
@@ -131,7 +134,7 @@ func (f ChangedFile) PatchesMachines() bool {
 		document := file.Document()
 		for _, patch := range slices.Concat(document.Find("patches").Items(), document.Find("patchesJson6902").Items()) {
 			involvesFile := name == f.name || path.Join(dir, patch.Find("path").Text()) == f.name
-			if involvesFile && patchesMachines(patch) {
+			if involvesFile && patchesMachines(patch, f.head.Kinds) {
 				return true
 			}
 		}
@@ -139,7 +142,8 @@ func (f ChangedFile) PatchesMachines() bool {
 	return false
 }
 
-func patchesMachines(patch model.Value) bool {
+func patchesMachines(patch model.Value, set kinds.Set) bool {
 	to := patch.Find("target")
-	return kinds.MaySelectMachineKind(to.Find("group").Text(), to.Find("kind").Text()) || kinds.MentionsMachineAPI(patch.Find("patch").Text())
+	_, isOfOtherManager := set.OtherManagerKind(to.Find("group").Text(), to.Find("kind").Text())
+	return isOfOtherManager || kinds.MaySelectMachineKind(to.Find("group").Text(), to.Find("kind").Text()) || kinds.MentionsMachineAPI(patch.Find("patch").Text())
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/units"
@@ -41,6 +42,8 @@ type Input struct {
 // Options apply to both sides.
 type Options struct {
 	Parse manifest.Parser
+	// Kinds says which kinds matter.
+	Kinds kinds.Set
 	// Namespace is the default for objects that name none.
 	Namespace string
 	// Unrelated are the globs of --unrelated, which name charts and sources that have no pools.
@@ -68,7 +71,7 @@ func WithChartCache(o Options, cache *helm.Cache) Options {
 
 // Renderer makes a renderer for one repository.
 func (o Options) Renderer() *render.Renderer {
-	r := &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
+	r := &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Kinds: o.Kinds, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
 	render.UseChartCache(r, o.chartCache)
 	if o.allowsUntracedAddOns {
 		r.AllowUntracedAddOns(o.textsToTrace)

@@ -37,7 +37,7 @@ func (r *Recipe) hiddenInputWithRemedy(reason, fingerprint string, remedy model.
 		}
 
 		// The unit is an add-on, so it matters only through objects that a pool may refer to, such as a Secret.
-		gap.Extent, gap.Listed = OnlyListed, out.linksToTemplatedObjects()
+		gap.Extent, gap.Listed = OnlyListed, out.linksToTemplatedObjects(r.Graph.Kinds)
 		// That may rest on an assumption, such as that the hidden values hold no pool. The report must state it.
 		for _, other := range out.Gaps {
 			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
@@ -85,9 +85,9 @@ func (r *Recipe) Unreadable() string {
 }
 
 // linksToTemplatedObjects lists the objects of an add-on through which hidden values could affect machines:
-// ConfigMaps and Secrets, which a pool may refer to, and custom kinds, which the user's setting machineKinds may
-// name. It includes those that an unrendered part may contain.
-func (out *Output) linksToTemplatedObjects() []kinds.Link {
+// ConfigMaps and Secrets, which a pool may refer to, custom kinds, which the user's setting machineKinds may
+// name, and those of other node managers. It includes those that an unrendered part may contain.
+func (out *Output) linksToTemplatedObjects(set kinds.Set) []kinds.Link {
 	var links []kinds.Link
 	for _, o := range out.Objects {
 		switch gk := o.GroupKind(); {
@@ -101,6 +101,9 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		case IsUnknownCustomKind(gk):
 			links = append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: o.Name})
 		}
+	}
+	if slices.ContainsFunc(out.Objects, func(o *Object) bool { return o.Origin.Template != "" && set.ReachesOtherManager(o.Object) }) {
+		links = append(links, OtherManagersLink)
 	}
 	for _, unrendered := range out.Gaps {
 		if unrendered.IsUntracedAddOn() {

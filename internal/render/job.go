@@ -71,7 +71,7 @@ func (j *Job) renderUntilLookupsMatch() {
 
 // cacheKey is the same for jobs with the same output.
 func (j *Job) cacheKey() string {
-	parts := slices.Concat(j.cacheKeyInputs, j.inputFiles, []string{j.state.ChangeDigest(), j.Graph.variablesKey})
+	parts := slices.Concat(j.cacheKeyInputs, j.inputFiles, []string{j.state.ChangeDigest(), j.Graph.variablesKey, j.Graph.Kinds.Key()})
 	if j.UsesHelm3() {
 		parts = append(parts, "Helm 3")
 	}

@@ -16,7 +16,7 @@ func (g *Graph) markNotApplied(u *Unit) {
 	file := n.candidate.File
 
 	var gap Gap
-	if g.isInFolderOfController(file) {
+	if g.IsInFolderOfController(file) {
 		gap = NewGap(
 			"this file is not applied, because the Flux or Argo CD object that applies its folder leaves the file out",
 			"if you apply the file in another way, check it by itself with -f",
@@ -49,14 +49,14 @@ func (g *Graph) isUndelivered(n *node) bool {
 		return false
 	}
 	isBesideKustomization := n.candidate.Unlisted
-	if !isBesideKustomization && !g.isInFolderOfController(file) { // No unit's folder contains the file.
+	if !isBesideKustomization && !g.IsInFolderOfController(file) { // No unit's folder contains the file.
 		return false
 	}
 	isGivenByUser := file == "" || slices.Contains(g.Paths, file) || g.userNamedKustomization()
 	return !isGivenByUser
 }
 
-// isInFolderOfController reports whether a Flux or Argo CD object builds a folder above the file.
-func (g *Graph) isInFolderOfController(file string) bool {
+// IsInFolderOfController reports whether a Flux or Argo CD object builds a folder above the file.
+func (g *Graph) IsInFolderOfController(file string) bool {
 	return len(g.claims.claimingFolderOf(file)) > 0
 }

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -20,6 +21,9 @@ import (
 // An Argo CD cluster Secret is also listed as ClusterSecretsLink.
 func (u *Unit) ObjectsAtStake(gap Gap) []kinds.Link {
 	links := lists.FlatMap(gap.kustomize.edits.Edits, targetsOf)
+	if slices.ContainsFunc(gap.kustomize.edits.Edits, func(e kustomize.Edit) bool { return e.SelectsOtherManager(u.Kinds()) }) {
+		links = append(links, OtherManagersLink)
+	}
 
 	var objects []*model.Object
 	switch n := u.node.outputNode(); {

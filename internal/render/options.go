@@ -9,6 +9,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -21,6 +22,8 @@ import (
 type Renderer struct {
 	Planner Planner
 	Parse   manifest.Parser
+	// Kinds says which kinds matter.
+	Kinds kinds.Set
 	// Namespace is given to objects that get none otherwise.
 	Namespace string
 	// Unrelated are globs of units and charts that the user declares to make no machines.

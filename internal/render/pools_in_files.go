@@ -33,7 +33,7 @@ func (g *Graph) contentShowsPools(name string) bool {
 	f := g.Manifests(name)
 	isValidYAML := f != nil && f.Err == nil
 	if isValidYAML && len(f.Other) == 0 { // The file has only objects.
-		return slices.ContainsFunc(f.Objects, showsPool)
+		return slices.ContainsFunc(f.Objects, g.showsPool)
 	}
 
 	// Values, templates and programs hold a pool as text.

@@ -34,7 +34,7 @@ func (n *node) findPoolEvidence() poolEvidence {
 		return unrenderedPools
 	}
 
-	if slices.ContainsFunc(n.objects(), func(o *Object) bool { return showsPool(o.Object) }) {
+	if slices.ContainsFunc(n.objects(), func(o *Object) bool { return n.Graph.showsPool(o.Object) }) {
 		return renderedPools
 	}
 	if n.id.Kind == manifest.ApplicationSet.Kind && len(n.objects()) > 0 {
@@ -48,7 +48,9 @@ func (n *node) findPoolEvidence() poolEvidence {
 	return noPools
 }
 
-func (n *node) definitionShowsPools() bool { return n.isDefined() && showsPool(n.definition.Object) }
+func (n *node) definitionShowsPools() bool {
+	return n.isDefined() && n.Graph.showsPool(n.definition.Object)
+}
 
 // UnbuiltPoolsError wraps the error of a remote part that cannot be built, but whose available files
 // show pools.
@@ -64,7 +66,7 @@ func (gap Gap) hidesPools() bool {
 	return found || gap.editsShowPools()
 }
 
-func showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, nil) }
+func (g *Graph) showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, g.Kinds) }
 
 // LeadsToPools is ShowsPools for a unit and all that it applies, such as the Applications of an app of apps.
 func (u *Unit) LeadsToPools() bool {

@@ -49,7 +49,7 @@ func compareWithDecoders(t *testing.T, text string) (isDisputed bool) {
 		return string(encoded)
 	}
 	kubectl, kustomize := decodedByKubectl(t, text), decodedByKustomize(t, text)
-	objects := slices.Concat(newFileParser(nil, Limits{})("a.yaml", []byte(text), 1).Objects, loadText(t, text).All())
+	objects := slices.Concat(newFileParser(nil, nil, Limits{})("a.yaml", []byte(text), 1).Objects, loadText(t, text).All())
 	require.Len(t, objects, 2, text)
 	for _, o := range objects {
 		require.JSONEq(t, kustomize, asJSON(o), "as parsed:\n%s", text)

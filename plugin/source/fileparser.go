@@ -20,17 +20,18 @@ import (
 // fileParser parses whole files in memory for package pipeline, which renders a repository.
 type fileParser struct {
 	// kinds reports whether the objects of a kind are wanted. If it is nil, all are.
-	kinds  func(model.GroupKind) bool
-	limits Limits
+	kinds        func(model.GroupKind) bool
+	machineKinds kinds.Set
+	limits       Limits
 	// scanners keeps buffers between calls, since a repository has many small files.
 	scanners sync.Pool
 }
 
-func newFileParser(kinds func(model.GroupKind) bool, limits Limits) manifest.Parser {
-	if kinds != nil {
-		kinds = memoizeKinds(kinds)
+func newFileParser(wanted func(model.GroupKind) bool, machineKinds kinds.Set, limits Limits) manifest.Parser {
+	if wanted != nil {
+		wanted = memoizeKinds(wanted)
 	}
-	return (&fileParser{kinds: kinds, limits: input.WithDefaults(limits)}).parse
+	return (&fileParser{kinds: wanted, machineKinds: machineKinds, limits: input.WithDefaults(limits)}).parse
 }
 
 var aliasToken = regexp.MustCompile(`(?m)(^|[\s,\[{])\*[\w-]`)
@@ -103,7 +104,7 @@ func (p *fileParser) parseAsStream(f *manifest.File, name string, text []byte) {
 		p.addDocument(f, file, index, d)
 		return nil
 	}}
-	stream := yamlscan.NewStream(yamlscan.Options{Limits: p.limits, Workers: 1, Objects: true, Drop: input.Unwanted(p.kinds)})
+	stream := yamlscan.NewStream(yamlscan.Options{Limits: p.limits, Workers: 1, Objects: true, Drop: input.UnwantedUnlessWrapping(p.kinds, p.machineKinds)})
 	reader := files.NewReader(files.Options{Limits: p.limits, Objects: true, Verbatim: true}, stream)
 
 	send := func(ctx context.Context) error { return reader.ReadMemory(ctx, name, text) }
@@ -125,7 +126,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	}
 
 	// The collector unpacks lists, and keeps the wanted kinds. The file notes the names of the others.
-	c := collector{kinds: p.kinds, hasYttCode: d.HasYttCode, origin: model.Origin{File: name, Document: index, Template: d.Template}}
+	c := collector{kinds: p.kinds, machineKinds: p.machineKinds, hasYttCode: d.HasYttCode, origin: model.Origin{File: name, Document: index, Template: d.Template}}
 	c.skip = func(o *model.Object) { manifest.Skip(f, o) }
 	c.addDocument(d)
 	if c.err != nil {

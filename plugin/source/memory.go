@@ -40,7 +40,7 @@ func (c *collector) addEmbeddedManifests(o *model.Object) {
 			continue
 		}
 		for i, t := range trees {
-			inner := collector{namespace: c.namespace, kinds: c.kinds, variables: c.variables, origin: model.Origin{File: name, Document: i}}
+			inner := collector{namespace: c.namespace, kinds: c.kinds, machineKinds: c.machineKinds, variables: c.variables, origin: model.Origin{File: name, Document: i}}
 			inner.addDocument(t)
 			c.out.objects = append(c.out.objects, inner.out.objects...)
 		}

@@ -42,9 +42,10 @@ func (c *collected) addTo(b *model.Builder) {
 type collector struct {
 	namespace string
 	// kinds selects the wanted kinds, and is nil for all.
-	kinds     func(model.GroupKind) bool
-	variables *Variables
-	origin    model.Origin
+	kinds        func(model.GroupKind) bool
+	machineKinds machine.Set
+	variables    *Variables
+	origin       model.Origin
 	// hasYttCode is true if ytt may compute the apiVersion and kind, or use the document as an overlay.
 	hasYttCode bool
 	// shapes lets objects of the same structure share memory. It may be nil.

@@ -20,7 +20,7 @@ func (c *collector) wants(o *model.Object) bool {
 	case hasAmbiguousKind(o), isWantedController(c.kinds, o):
 		return true
 	}
-	return input.ReadsWrappers(c.kinds) && (machine.EmbedsMachineManifest(o) || machine.MutatesMachines(o))
+	return input.ReadsWrappers(c.kinds) && (machine.EmbedsMachineManifest(o) || c.machineKinds.EmbedsOther(o) || machine.MutatesMachines(o))
 }
 
 // isWantedController reports whether o is a controller's Deployment or the Job that installs it. These

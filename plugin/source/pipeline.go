@@ -26,7 +26,7 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	if o.rendersGitOpsObjects() {
 		o.Kinds = withRenderKinds(o.Kinds) // so that o.stream, below, keeps them too
 	}
-	options := pipeline.Options{Parse: newFileParser(withRenderKinds(o.Kinds), o.Limits), Namespace: o.Namespace}
+	options := pipeline.Options{Parse: newFileParser(withRenderKinds(o.Kinds), o.MachineKinds, o.Limits), Kinds: o.MachineKinds, Namespace: o.Namespace}
 	in := pipeline.Input{
 		Filenames: o.Filenames,
 		Kustomize: o.Kustomize,

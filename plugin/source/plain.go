@@ -78,7 +78,7 @@ func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, erro
 	b, shapes := model.NewBuilder(), new(tree.Shapes)
 	m := &yamlscan.Merger{
 		Document: func(file string, index int, d yamlscan.Document) error {
-			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, hasYttCode: d.HasYttCode, origin: model.Origin{File: file, Document: index, Template: d.Template}}
+			c := collector{namespace: o.Namespace, kinds: o.Kinds, machineKinds: o.MachineKinds, variables: o.Variables, shapes: shapes, hasYttCode: d.HasYttCode, origin: model.Origin{File: file, Document: index, Template: d.Template}}
 			c.addDocument(d)
 			c.out.addTo(b)
 			return c.err
@@ -128,7 +128,7 @@ func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (fil
 	o.Limits = input.WithDefaults(o.Limits)
 	scanning := yamlscan.Options{Limits: o.Limits, Workers: o.Workers, Objects: objects}
 	if objects {
-		scanning.Drop = input.Unwanted(o.Kinds)
+		scanning.Drop = input.UnwantedUnlessWrapping(o.Kinds, o.MachineKinds)
 	}
 	stream := yamlscan.NewStream(scanning)
 

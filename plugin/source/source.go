@@ -20,6 +20,7 @@ import (
 	"path"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
@@ -59,6 +60,8 @@ type Options struct {
 	// Kinds, when not nil, says which kinds matter; documents of other kinds are counted and dropped,
 	// if possible without parsing them: then they are not checked for errors either.
 	Kinds func(model.GroupKind) bool
+	// MachineKinds are the entries of that setting. A reader of wrappers also gets the objects that embed one.
+	MachineKinds machine.Set
 	// Tolerant lists unreadable files below directories and in archives as
 	// problems of the snapshot instead of failing.
 	Tolerant bool

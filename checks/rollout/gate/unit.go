@@ -10,6 +10,8 @@ import (
 // rendered, so that nothing is known about its pools, or another change that no rule evaluated.
 type Unit struct {
 	Kind, Namespace, Name, Target string
+	// Wrapper is "Kind/namespace/name" of the object that embeds this one, or the path of its file. It is usually empty.
+	Wrapper string
 	// Message names the unit and says why it was not rendered; How says what to do.
 	Message, How string
 	// OrReview adds to How the advice to review and approve the change. How may then be empty.

@@ -33,7 +33,7 @@ func EmbedsPlainManifest(o *model.Object) bool {
 }
 
 func embeddedManifests(o *model.Object, inText func(string) []Link) []Link {
-	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
+	if holdsOnlyExamples(o) {
 		return nil
 	}
 	var out []Link
@@ -45,16 +45,23 @@ func embeddedManifests(o *model.Object, inText func(string) []Link) []Link {
 	return out
 }
 
+func holdsOnlyExamples(o *model.Object) bool {
+	return o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind())
+}
+
 // EncodedAPIVersion is "apiVersion" in base64, for each of the three positions that it can have in a group of bytes.
 var EncodedAPIVersion = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
 
-func manifestsInPlainOrEncodedText(text string) []Link {
+func manifestsInPlainOrEncodedText(text string) []Link { return ManifestsInText(DecodedText(text)) }
+
+// DecodedText decodes a text if it is a manifest in base64.
+func DecodedText(text string) string {
 	if joined := strings.ReplaceAll(text, "\n", ""); words.In(EncodedAPIVersion, joined) {
 		if decoded, err := base64.StdEncoding.DecodeString(joined); err == nil {
-			return ManifestsInText(string(decoded))
+			return string(decoded)
 		}
 	}
-	return ManifestsInText(text)
+	return text
 }
 
 // weaveTemplateKinds are templates from which Weave GitOps writes a pull request. No controller applies
@@ -80,17 +87,19 @@ func appendManifests(out []Link, v model.Value, inText func(string) []Link) []Li
 			out = append(out, inText(part.Text())...)
 			continue
 		}
-		// A generate rule of Kyverno has the spec below data.
-		hasSpec := part.Find("spec").Exists() || part.Find("data", "spec").Exists()
-		if apiVersion, kind := part.Find("apiVersion").Text(), part.Find("kind").Text(); hasSpec && isMachineManifest(apiVersion, kind) {
-			out = append(out, manifestLink(apiVersion, kind, part.Find("metadata", "name").Text()))
+		gk := model.GroupKind{Group: model.GroupOf(part.Find("apiVersion").Text()), Kind: part.Find("kind").Text()}
+		if hasSpec(part) && isMachineManifest(gk) {
+			out = append(out, manifestLink(gk, part.Find("metadata", "name").Text()))
 		}
 	}
 	return out
 }
 
-func isMachineManifest(apiVersion, kind string) bool {
-	switch RoleOf(model.GroupKind{Group: model.GroupOf(apiVersion), Kind: kind}) {
+// hasSpec also accepts a generate rule of Kyverno, which has the spec below data.
+func hasSpec(v model.Value) bool { return v.Find("spec").Exists() || v.Find("data", "spec").Exists() }
+
+func isMachineManifest(gk model.GroupKind) bool {
+	switch RoleOf(gk) {
 	case Unrelated, Auxiliary, Unclassified, NodeManager: // kinds that do not define machines of Cluster API or HyperShift
 		return false
 	}
@@ -99,11 +108,11 @@ func isMachineManifest(apiVersion, kind string) bool {
 
 var literalName = regexp.MustCompile(`^[a-z0-9.-]+$`)
 
-func manifestLink(apiVersion, kind, name string) Link {
+func manifestLink(gk model.GroupKind, name string) Link {
 	if !literalName.MatchString(name) {
 		name = ""
 	}
-	return Link{Group: model.GroupOf(apiVersion), Kind: kind, Name: name}
+	return Link{Group: gk.Group, Kind: gk.Kind, Name: name}
 }
 
 // apiVersionMarkers are in the apiVersion of every kind that can affect machines.

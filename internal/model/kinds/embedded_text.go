@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -23,8 +24,20 @@ func ManifestsInText(text string) []Link {
 	if !strings.Contains(text, "apiVersion") || !MentionsMachineAPI(text) {
 		return nil
 	}
-	return lists.FlatMap(mappingsIn(text), (*textMapping).manifests)
+	machineKind := func(group, kind string) (model.GroupKind, bool) {
+		gk := model.GroupKind{Group: group, Kind: kind}
+		return gk, isMachineManifest(gk)
+	}
+	return lists.FlatMap(mappingsIn(text), func(m *textMapping) []Link {
+		return m.manifests(lists.Map(lists.Filter(m.apiVersions, MentionsMachineAPI), model.GroupOf), machineKind)
+	})
 }
+
+// hclAssignment matches `key =`, as in the object of Terraform's kubernetes_manifest.
+var hclAssignment = regexp.MustCompile(`(?m)^(\s*"?\w+"?)\s*=\s`)
+
+// WithoutHCLAssignments rewrites the objects of Terraform so that the searches for manifests in a text find them.
+func WithoutHCLAssignments(text string) string { return hclAssignment.ReplaceAllString(text, "$1: ") }
 
 func mappingsIn(text string) []*textMapping {
 	var all []*textMapping
@@ -63,7 +76,9 @@ type textMapping struct {
 	parent                    *textMapping
 	indentation               int
 	apiVersions, kinds, names []string
-	hasSpec                   bool
+	// computedGroups has the group of each apiVersion that a template computes, or "" if it computes that too.
+	computedGroups []string
+	hasSpec        bool
 	// inMetadata is true if the mapping's latest line is "metadata:".
 	inMetadata bool
 }
@@ -74,17 +89,19 @@ func (m *textMapping) endsBefore(indentation int, startsListItem bool) bool {
 }
 
 var (
-	apiVersionField = regexp.MustCompile(`apiVersion["']?\s*:\s*["']?([\w.-]+/v\w+)`)
-	kindField       = regexp.MustCompile(`\bkind["']?\s*:\s*["']?(\w+)`)
-	specField       = regexp.MustCompile(`\bspec["']?\s*:`)
+	apiVersionField  = regexp.MustCompile(`apiVersion["']?\s*:\s*["']?([\w.-]+/v\w+)`)
+	computedAPIField = regexp.MustCompile(`apiVersion["']?\s*:\s*["']?(?:([\w.-]+)/)?(?:\{\{|\$|#@)`)
+	kindField        = regexp.MustCompile(`\bkind["']?\s*:\s*["']?(\w+)`)
+	specField        = regexp.MustCompile(`\bspec["']?\s*:`)
 )
 
 // addLine records the fields in a line, which in flow style may be a whole manifest.
 func (m *textMapping) addLine(line string) {
 	for _, match := range apiVersionField.FindAllStringSubmatch(line, -1) {
-		if MentionsMachineAPI(match[1]) {
-			m.apiVersions = append(m.apiVersions, match[1])
-		}
+		m.apiVersions = append(m.apiVersions, match[1])
+	}
+	for _, match := range computedAPIField.FindAllStringSubmatch(line, -1) {
+		m.computedGroups = append(m.computedGroups, match[1])
 	}
 	for _, match := range kindField.FindAllStringSubmatch(line, -1) {
 		m.kinds = append(m.kinds, match[1])
@@ -100,13 +117,13 @@ func (m *textMapping) addLine(line string) {
 // maxKindCombinations limits the pairs of apiVersion and kind that are tried for one mapping.
 const maxKindCombinations = 1000
 
-// manifests tries every apiVersion with every kind, because nothing shows which belong together.
-func (m *textMapping) manifests() []Link {
+// manifests tries every API group with every kind, because nothing shows which belong together. wanted selects the kinds.
+func (m *textMapping) manifests(groups []string, wanted func(group, kind string) (model.GroupKind, bool)) []Link {
 	if !m.hasSpec {
 		return nil
 	}
-	apiVersions, kinds := lists.SortedUnique(m.apiVersions), lists.SortedUnique(m.kinds)
-	if len(apiVersions)*len(kinds) > maxKindCombinations {
+	groups, kinds := lists.SortedUnique(groups), lists.SortedUnique(m.kinds)
+	if len(groups)*len(kinds) > maxKindCombinations {
 		return []Link{{}} // The empty link matches any object.
 	}
 	name := ""
@@ -114,10 +131,10 @@ func (m *textMapping) manifests() []Link {
 		name = m.names[0]
 	}
 	var out []Link
-	for _, apiVersion := range apiVersions {
+	for _, group := range groups {
 		for _, kind := range kinds {
-			if isMachineManifest(apiVersion, kind) {
-				out = append(out, manifestLink(apiVersion, kind, name))
+			if gk, ok := wanted(group, kind); ok {
+				out = append(out, manifestLink(gk, name))
 			}
 		}
 	}

@@ -18,6 +18,9 @@ type manager struct {
 	kinds []string
 }
 
+// ControlPlaneMachineSet manages the control plane of an OpenShift cluster.
+var ControlPlaneMachineSet = model.GroupKind{Group: "machine.openshift.io", Kind: "ControlPlaneMachineSet"}
+
 var crossplanePools = []string{"NodeGroup", "NodePool", "KubernetesClusterNodePool"}
 
 var managers = []manager{
@@ -42,17 +45,18 @@ var managers = []manager{
 	{"Karpenter", NodeManager, "karpenter." + wellknown.HyperShiftGroup, nil},
 	{"Karpenter", NodeManager, "eks.amazonaws.com", []string{"NodeClass"}},
 	{"the Machine Config Operator", NodeManager, wellknown.MachineConfigGroup, nil},
-	{"the OpenShift Machine API", NodeManager, "machine.openshift.io", nil},
+	{"the OpenShift Machine API", NodeManager, ControlPlaneMachineSet.Group, nil},
 }
 
 func (m manager) manages(gk model.GroupKind) bool {
-	if len(m.kinds) > 0 && !slices.Contains(m.kinds, gk.Kind) {
-		return false
-	}
+	return m.hasGroup(gk.Group) && (len(m.kinds) == 0 || slices.Contains(m.kinds, gk.Kind))
+}
+
+func (m manager) hasGroup(group string) bool {
 	if strings.HasPrefix(m.group, ".") {
-		return strings.HasSuffix(gk.Group, m.group)
+		return strings.HasSuffix(group, m.group)
 	}
-	return gk.Group == m.group
+	return group == m.group
 }
 
 func managerOf(gk model.GroupKind) manager {

@@ -49,10 +49,9 @@ func startsPruning(u *target.Unit) bool {
 	if !startsForCertain && !mayStart {
 		return false
 	}
+	// Even a MachineHealthCheck counts, because its pool may have left git earlier.
+	isPoolRelated := func(o *model.Object) bool {
+		return kinds.DescribesMachines(o.GroupKind()) || u.Kinds().Matters(o.GroupKind())
+	}
 	return target.MayDeliverPools(u, isPoolRelated) || target.MayDeliverPools(u.OtherSide, isPoolRelated)
-}
-
-// isPoolRelated is true even for a MachineHealthCheck, whose pool may have left git earlier.
-func isPoolRelated(o *model.Object) bool {
-	return kinds.DescribesMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
 }

@@ -119,7 +119,7 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 
 func mayDeliverMachinesOrUnits(u *target.Unit) bool {
 	isPartlyUnknown := len(u.Gaps) > 0
-	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || isPartlyUnknown
+	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || isPartlyUnknown || u.ReachesOtherManager()
 }
 
 // resumes reports whether the change ends a suspension, or may do so with one of several definitions of a source.

@@ -308,5 +308,14 @@ func (e *Entry) entryOf(pair definitionPair) *Entry {
 
 // describesMachines reports whether an object matters by itself, and not only to the objects that read it.
 func describesMachines(e *Entry) bool {
-	return kinds.DescribesMachines(e.GroupKind) || kinds.RoleOf(e.GroupKind) == kinds.Product
+	return kinds.DescribesMachines(e.GroupKind) || e.kinds().Matters(e.GroupKind)
+}
+
+func (e *Entry) kinds() kinds.Set {
+	for _, side := range [][]DeliveredObject{e.RenderedInHead, e.RenderedInBase} {
+		if len(side) > 0 && side[0].Unit != nil {
+			return side[0].Unit.Kinds()
+		}
+	}
+	return nil
 }

@@ -186,7 +186,8 @@ func (e *Entry) setAsideAbandonedFile() {
 // dropSavedCopies removes from the head the definition in a new plain file that only saves what a controller applied,
 // as archive/pool.yaml does beside an edited pool. Applying it by hand would leave the object as it is.
 func (e *Entry) dropSavedCopies() {
-	if len(e.RenderedInHead) < 2 || !describesMachines(e) || !slices.ContainsFunc(e.RenderedInHead, hasController) {
+	// The stored approvals of other managers' objects cover their saved copies, so those must stay.
+	if len(e.RenderedInHead) < 2 || !describesMachines(e) || e.kinds().IsOfOtherManager(e.GroupKind) || !slices.ContainsFunc(e.RenderedInHead, hasController) {
 		return
 	}
 	e.RenderedInHead = slices.DeleteFunc(e.RenderedInHead, func(head DeliveredObject) bool {

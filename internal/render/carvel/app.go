@@ -39,7 +39,7 @@ func fetchedContent(g *render.Graph, app *model.Object, visited map[string]bool)
 	content := AddOns
 	for _, source := range app.Find("spec", "fetch").Items() {
 		if inline := source.Find("inline"); inline.Exists() {
-			content = max(content, contentOfInline(inline))
+			content = max(content, contentOfInline(g, inline))
 			continue
 		}
 
@@ -56,16 +56,16 @@ func fetchedContent(g *render.Graph, app *model.Object, visited map[string]bool)
 	}
 
 	for _, step := range app.Find("spec", "template").Items() {
-		if inline := step.Find("ytt", "inline"); contentOfInline(inline) == Pools {
+		if inline := step.Find("ytt", "inline"); contentOfInline(g, inline) == Pools {
 			return Pools
 		}
 	}
 	return content
 }
 
-func contentOfInline(inline model.Value) Content {
+func contentOfInline(g *render.Graph, inline model.Value) Content {
 	for _, text := range inline.Find("paths").Fields() {
-		if len(kinds.ManifestsInText(text.Text())) > 0 {
+		if len(kinds.ManifestsInText(text.Text())) > 0 || len(g.Kinds.OtherManifestsIn(text.Text())) > 0 {
 			return Pools
 		}
 	}
@@ -79,7 +79,8 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 	f := g.Manifests(name)
 	if f == nil || f.Err != nil { // a template of Helm, Starlark or CUE
 		text, _ := g.Tree.ReadFile(name) // kapp-controller could not read it either
-		if kinds.MentionsMachineAPI(string(text)) && path.Ext(name) != ".sh" {
+		hasMachines := kinds.MentionsMachineAPI(string(text)) || len(g.Kinds.OtherManifestsIn(string(text))) > 0
+		if hasMachines && path.Ext(name) != ".sh" {
 			return Pools
 		}
 		return AddOns
@@ -88,7 +89,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 	content := AddOns
 	for _, o := range f.Objects {
 		switch {
-		case isMachineKind(o.GroupKind()), kinds.EmbedsMachineManifest(o):
+		case g.Kinds.Matters(o.GroupKind()), kinds.EmbedsMachineManifest(o), g.Kinds.EmbedsOther(o):
 			return Pools
 		case o.GroupKind() == manifest.KappApp:
 			content = max(content, fetchedContent(g, o, visited))

@@ -28,7 +28,7 @@ var (
 // like whose values suggest machines.
 func (p *Project) writesMachines(s *source) bool {
 	// s.code is the Starlark after each "#@", and s.text is the whole file.
-	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 {
+	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.g.Kinds.OtherManifestsIn(s.text)) > 0 {
 		return true
 	}
 	if len(p.appsWithPools(s)) > 0 {
@@ -39,7 +39,7 @@ func (p *Project) writesMachines(s *source) bool {
 	for _, gk := range s.documentKinds() {
 		if gk.Group == unknownGroup {
 			kindsWithoutGroup = append(kindsWithoutGroup, gk.Kind)
-		} else if isMachineKind(gk) || p.configuresNodePools(s, gk) || manifest.DefinesUnit(gk) && render.HasMachineValues(s.text) {
+		} else if p.g.Kinds.Matters(gk) || p.configuresNodePools(s, gk) || manifest.DefinesUnit(gk) && render.HasMachineValues(s.text) {
 			return true
 		}
 	}
@@ -94,20 +94,14 @@ func (s *source) kindsInText() []model.GroupKind {
 	return found
 }
 
-// isMachineKind is true for a vendor's kind that makes pools (Product), and for the kinds of Cluster API and
-// HyperShift, except those that roll nothing (Auxiliary), such as ClusterResourceSet.
-func isMachineKind(gk model.GroupKind) bool {
-	role := kinds.RoleOf(gk)
-	return role == kinds.Product || kinds.IsMachineAPIGroup(gk.Group) && role != kinds.Auxiliary
-}
-
 // mayBeMachineKind reports whether a kind without a group may be machine-related. Add-ons have kinds
 // like Cluster too, so the repository's own objects of that kind decide, if there are any.
 func (p *Project) mayBeMachineKind(kind string) bool {
+	_, isOfOtherManager := p.g.Kinds.OtherManagerKind("", kind)
 	switch {
 	case kind == unknownKind: // it may be any kind that the repository has
 		return len(p.machineKinds()) > 0
-	case p.machineKinds()[kind]:
+	case p.machineKinds()[kind], isOfOtherManager:
 		return true
 	case !kinds.MaySelectMachineKind("", kind): // no machine API has such a kind
 		return false
@@ -118,7 +112,7 @@ func (p *Project) mayBeMachineKind(kind string) bool {
 	for _, name := range p.g.ManifestsWith("kind: " + kind) {
 		for _, gk := range p.sourceOf(name).documentKinds() {
 			if gk.Kind == kind && gk.Group != unknownGroup {
-				return isMachineKind(gk)
+				return p.g.Kinds.Matters(gk)
 			}
 		}
 	}
@@ -135,7 +129,7 @@ func (p *Project) findMachineKinds() map[string]bool {
 		if f.Ytt || hasBrokenObject { // Objects lacks the documents that do not parse, or have no name
 			all = append(all, p.sourceOf(name).documentKinds()...)
 		}
-		for _, gk := range lists.Filter(all, isMachineKind) {
+		for _, gk := range lists.Filter(all, p.g.Kinds.Matters) {
 			found[gk.Kind] = true
 		}
 	}

@@ -31,8 +31,9 @@ type addOn struct {
 
 // findAddOn reports whether a release is an add-on. otherValues are texts that may supply values too.
 func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, otherValues []string) (addOn, bool) {
-	text := scanAddOn(r.Graph, c, append(visibleTexts(rel, options), otherValues...))
-	if !text.hasWorkloads || text.mayAffectMachines() {
+	texts := append(visibleTexts(rel, options), otherValues...)
+	text := scanAddOn(r.Graph, c, texts)
+	if !text.hasWorkloads || text.mayAffectMachines() || hasOtherManifests(r.Graph, c, texts) {
 		return addOn{}, false
 	}
 

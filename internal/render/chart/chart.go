@@ -50,6 +50,8 @@ type Chart struct {
 	loadLocked func() (*helm.Chart, error)
 	// hasPoolsInDependencies is hasPoolsOffline with downloads, for a chart that fails to load.
 	hasPoolsInDependencies func() bool
+	// otherManagerKeys backs OtherManagerKeys.
+	otherManagerKeys func() *valuesfile.Chart
 	// topLevelKeys are the top-level values that have a default, or that a template names.
 	topLevelKeys func() map[string]bool
 	// localMachineKeys is machineKeys without the dependencies that have to be downloaded.

@@ -52,6 +52,9 @@ func (bounds outputBounds) possibleObjects() []kinds.Link {
 	if bounds.computesType {
 		listed = append(listed, render.AnyCustomKind) // matches the kinds in the user's setting machineKinds
 	}
+	if bounds.hasOtherManifests {
+		listed = append(listed, render.OtherManagersLink)
+	}
 	slices.SortFunc(listed, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
 	return listed
 }

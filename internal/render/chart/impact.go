@@ -27,8 +27,8 @@ type impact int
 
 const (
 	noImpact impact = iota
-	// impactIfReferenced is for an object that matters only if a pool refers to it, or the setting
-	// machineKinds names it.
+	// impactIfReferenced is for an object that matters only if a pool refers to it, the setting
+	// machineKinds names it, or it is another node manager's.
 	impactIfReferenced
 	// impactUnknownType is for a document whose apiVersion or kind is unknown.
 	impactUnknownType
@@ -110,6 +110,8 @@ func impactOfKind(gk model.GroupKind) impact {
 		return noImpact
 	case kinds.IsMachineAPIGroup(gk.Group), role == kinds.Product: // a pool, or a vendor's kind that makes pools
 		return impactOnMachines
+	case role == kinds.NodeManager: // The gate decides, since these count only against some bases.
+		return impactIfReferenced
 	case content == manifest.ConfigMapsAndSecrets, gk == manifest.Namespace, render.IsUnknownCustomKind(gk):
 		return impactIfReferenced
 	}

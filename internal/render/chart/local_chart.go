@@ -97,6 +97,7 @@ func (l *localChart) setFunctions() {
 	c.topLevelKeys = sync.OnceValue(l.topLevelKeys)
 	c.localMachineKeys = sync.OnceValue(l.localMachineKeys)
 	c.controllerKeys = sync.OnceValue(l.controllerKeys)
+	c.otherManagerKeys = sync.OnceValue(l.otherManagerKeys)
 	c.machineKeys = sync.OnceValues(l.machineKeys)
 	c.hasPoolsOffline = sync.OnceValue(func() bool { return l.showsPools(fetch.Offline(l.graph.Context())) })
 	c.hasPoolsInDependencies = sync.OnceValue(func() bool { return l.showsPools(l.graph.Context()) })
@@ -135,6 +136,10 @@ func (l *localChart) topLevelKeys() map[string]bool {
 // localMachineKeys returns the values that the machine templates in git read, or nil without such templates.
 func (l *localChart) localMachineKeys() *valuesfile.Chart {
 	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, machineTemplates)
+}
+
+func (l *localChart) otherManagerKeys() *valuesfile.Chart {
+	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, otherManagerTemplates(l.graph.Kinds))
 }
 
 // controllerKeys returns the values that are read by templates which may install a controller, or nil if the

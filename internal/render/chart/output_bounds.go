@@ -26,6 +26,8 @@ type outputBounds struct {
 	mayMakeMachines bool
 	// objects are the kinds, and names if known, that the output may contain.
 	objects []kinds.Link
+	// hasOtherManifests is true if the output may have an object of another node manager.
+	hasOtherManifests bool
 	// hasSSHKey is true if the text names the Secret key from which HyperShift reads an SSH key.
 	hasSSHKey bool
 	// hasWorkloads is true if a template makes pods, which suggests an add-on and not a cluster chart.
@@ -60,6 +62,7 @@ var (
 func boundsOf(g *render.Graph, c *helm.Chart, texts []string) outputBounds {
 	bounds := chartBounds(g, c)
 	bounds.objects = slices.Clone(bounds.objects)
+	bounds.hasOtherManifests = hasOtherManifests(g, c, texts)
 	for _, text := range texts {
 		bounds.addText(text)
 	}

@@ -38,6 +38,8 @@ type unknownMarker struct {
 	rendered *helm.Output
 	// bounds says which kinds the text of the chart can produce at most.
 	bounds func() outputBounds
+	// templates returns the texts of the chart's templates by path.
+	templates func() map[string]string
 	// alternatives pairs rendered pools with their other forms, in branches that were not taken.
 	alternatives alternativeForms
 
@@ -62,6 +64,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		rel:          rel,
 		rendered:     rendered,
 		bounds:       sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) }),
+		templates:    sync.OnceValue(c.Templates),
 		alternatives: findAlternativeForms(out.Objects, rendered.Manifests),
 		out:          out,
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -47,6 +48,9 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, su
 		return
 	case impactIfReferenced:
 		gap.Extent, gap.Listed = render.OnlyListed, linksOf(d)
+		if u.mayReachOtherManager(template, d) {
+			gap.Listed = append(gap.Listed, render.OtherManagersLink)
+		}
 		// The user's settings may declare that a custom kind makes machines. Any edit of the release counts then.
 		if isUnpredictable && slices.ContainsFunc(kindsOf(d), render.IsUnknownCustomKind) {
 			gap.Digests.Inputs = u.recipe.StepState.ChangeDigest()
@@ -59,6 +63,16 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, su
 		// A machine template, for example, rolls nothing until it is edited, and that changes the gap's digest.
 	}
 	u.addObjectGap(gap)
+}
+
+// mayReachOtherManager reports whether a document may be another node manager's object, or its template may embed one.
+func (u *unknownMarker) mayReachOtherManager(template string, d partial.Document) bool {
+	set := u.recipe.Graph.Kinds
+	isOther := func(link kinds.Link) bool {
+		_, found := set.OtherManagerKind(link.Group, link.Kind)
+		return found
+	}
+	return slices.ContainsFunc(linksOf(d), isOther) || len(set.OtherManifestsIn(u.templates()[template])) > 0
 }
 
 func describeKind(d partial.Document) string {

@@ -20,7 +20,8 @@ import (
 //
 // An edit of the chart can be harmless with its defaults and still replace those machines. So the chart
 // is also rendered with each file that looks like its values, if the chart or the file is edited. Such a
-// rendering is a variant. The same goes for a chart that installs a controller, whose settings can roll every pool.
+// rendering is a variant. The same goes for a chart that installs a controller, whose settings can roll every pool,
+// and for one with the objects of another node manager.
 
 // planVariants returns a recipe, which says how to render, for each variant. defaults is the recipe of the
 // chart with its default values. g.Tree is this revision, and g.Other the one that it is compared with.
@@ -29,7 +30,7 @@ func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.R
 	if g.Other == nil {
 		return nil
 	}
-	mayAffectPools := c.mentionsPoolKinds() || c.seemsToInstallController()
+	mayAffectPools := c.mentionsPoolKinds() || c.seemsToInstallController() || c.otherManagerKeys() != nil
 	if !mayAffectPools {
 		return nil
 	}
@@ -103,7 +104,7 @@ func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart,
 		return false
 	}
 	ownsKeys := func(known *valuesfile.Chart) bool { return known != nil && known.Owns(keys) }
-	return isValuesFile(sc.dir, name) || ownsKeys(c.localMachineKeys()) || ownsKeys(c.controllerKeys())
+	return isValuesFile(sc.dir, name) || ownsKeys(c.localMachineKeys()) || ownsKeys(c.controllerKeys()) || ownsKeys(c.otherManagerKeys())
 }
 
 // planVariant plans the chart with the values file name. siblings are the chart's other values files.
@@ -133,6 +134,9 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	Plan(r, rel)
 
 	switch {
+	case !c.mentionsPoolKinds() && !c.seemsToInstallController():
+		r.AddStep(keepOnlyOtherManagers(g.Kinds))
+		r.AddStep(makeGapsHarmless)
 	case !c.mentionsPoolKinds():
 		// The chart only seems to install a controller, and the file may be one of several layers. So
 		// only what renders counts, and the chart with its defaults reports what does not.

@@ -67,6 +67,12 @@ func (e Edit) SelectsPools() bool {
 	return poolKind.MatchString(gk.Kind) || poolKind.MatchString(kindPattern)
 }
 
+// SelectsOtherManager reports whether the edit is written for an object of another node manager.
+func (e Edit) SelectsOtherManager(set kinds.Set) bool {
+	_, found := set.OtherManagerKind(e.Target.Group, e.Target.Kind)
+	return found
+}
+
 func (e Edit) kindAndName() kinds.Link { return kinds.Link{Kind: e.Target.Kind, Name: e.Target.Name} }
 
 // HasSelector reports whether the edit applies to whatever a selector matches, which may be nothing.

@@ -123,6 +123,9 @@ func contentOf(g *render.Graph, dir string) bundleContent {
 			if manifest.IsUnit(o) || kinds.MachineRelated(o) {
 				content.machines = true
 			}
+			if g.Kinds.ReachesOtherManager(o) {
+				content.links = append(content.links, render.OtherManagersLink)
+			}
 			object := render.Object{Object: o}
 			content.links = append(content.links, object.Link())
 		}

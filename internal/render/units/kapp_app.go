@@ -71,7 +71,7 @@ func lookUpAppInputs(r *render.Recipe, spec model.Value) {
 func readsEmbeddedPools(r *render.Recipe) bool {
 	for _, objects := range r.Lookups() {
 		for _, o := range objects {
-			if kinds.EmbedsMachineManifest(o.Object) {
+			if kinds.EmbedsMachineManifest(o.Object) || r.Graph.Kinds.EmbedsOther(o.Object) {
 				return true
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // commonChartKeys are keys that say nothing about which chart a file is for.
@@ -41,6 +43,8 @@ type keyUsage struct {
 	isUsedWhole bool
 	// scalars and fields are what values files set it to.
 	scalars, fields []string
+	// readFields are the fields that such a template names.
+	readFields []string
 }
 
 func (c *Chart) set(key string, u keyUsage) {
@@ -91,8 +95,34 @@ func (c *Chart) AddTemplate(text string) {
 		} else if !slices.Contains(u.fields, field) {
 			u.fields = append(slices.Clip(u.fields), field)
 		}
+		if field != "" && !slices.Contains(u.readFields, field) {
+			u.readFields = append(slices.Clip(u.readFields), field)
+		}
 		c.set(key, u)
 	}
+}
+
+// EditedValueOfTemplates returns an edited value that the added templates read, such as workers.image, or "". The
+// file must evidently be for the chart.
+func (c *Chart) EditedValueOfTemplates(before, after Keys) string {
+	if !c.Owns(before) && !c.Owns(after) {
+		return ""
+	}
+	for _, key := range slices.Sorted(maps.Keys(c.keys)) {
+		u := c.keys[key]
+		if !u.reachesPools || before[key].equal(after[key]) {
+			continue
+		}
+		if u.isUsedWhole || !before[key].parsed.IsMap() && !after[key].parsed.IsMap() {
+			return key
+		}
+		for _, field := range slices.Sorted(slices.Values(u.readFields)) {
+			if manifest.Canonical(before[key].parsed.Find(field)) != manifest.Canonical(after[key].parsed.Find(field)) {
+				return key + "." + field
+			}
+		}
+	}
+	return ""
 }
 
 // IdentifyingKey returns a key that shows that a changed file may be for the chart, or "". Any key that

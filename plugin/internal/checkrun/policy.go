@@ -28,7 +28,7 @@ type Policy struct {
 	baseProblem string
 
 	// machineKinds combines the setting of both revisions, so that a change cannot remove a kind.
-	machineKinds []kinds.Link
+	machineKinds kinds.Set
 	// deferred are the settings, such as fetchAllow, that the change extends but that are read from the base.
 	// Those edits take effect only after the merge.
 	deferred []deferredSetting

@@ -95,7 +95,7 @@ func (r reader) filenames() []string {
 func (r reader) sourceOptions() source.Options {
 	files := r.Input.Files
 	files.Ignore = r.Policy.options.Ignore
-	files.Kinds = r.readsKind
+	files.Kinds, files.MachineKinds = r.readsKind, r.Policy.machineKinds
 	files.Follow = true // Flux and Argo CD objects elsewhere in the repository may apply the input
 	if r.stdin != nil {
 		files.Stdin = r.stdin.fromStart()

@@ -100,10 +100,16 @@ func (m *Matcher) withSupplements(s Subject) Subject {
 // UnitSubject describes a unit that could not be rendered, by its digest alone. Unlike the method of
 // Matcher, it looks up no supplements.
 func UnitSubject(u gate.Unit) Subject {
-	return Subject{
+	s := Subject{
 		ID: u.Kind + "/" + u.Namespace + "/" + u.Name, Target: u.Target, Action: Apply, Namespace: u.Namespace, Owner: u.Name,
 		names: []string{u.Name, u.Kind + "/" + u.Name}, unitDigest: u.Digest, excerpts: noExcerpts,
 	}
+	if u.Wrapper != "" { // Two Policies may give different clusters an object of the same name.
+		s.ID += "/in/" + u.Wrapper
+		s.Owner = cmp.Or(u.Name, u.Kind)
+		s.names = append(s.names, u.Kind, u.Wrapper)
+	}
+	return s
 }
 
 func noExcerpts() []*excerpt { return nil }

@@ -135,7 +135,7 @@ func (a approver) forPool(lookUp objectLookup) poolLookup {
 // forRequest applies a lookup to the object of a request, unless the request is for a unit or a file.
 func forRequest(lookUp objectLookup) func(approvalRequest) gate.Approval {
 	return func(request approvalRequest) gate.Approval {
-		if request.Object == nil || manifest.IsUnit(request.Object) {
+		if request.Object == nil || request.Wrapper != "" || manifest.IsUnit(request.Object) {
 			return gate.Approval{}
 		}
 		return lookUp(request.Target, request.Object.Reference())

@@ -73,6 +73,8 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
+	// isWrapped is true if that object is inside another, or in a file that was not rendered.
+	isWrapped bool
 	// outcome is what the sync does to all definitions of that object. It is nil for input that needed no rendering.
 	outcome    *apply.Outcome
 	precedence precedence
@@ -120,6 +122,9 @@ func describeChanges(changes []Change) (out model.Result) {
 		case c.Disposition == NotCovered && c.object != nil:
 			f := delivery.NotCovered(c.object, c.Reason)
 			f.ManagementCluster = c.managementCluster
+			if c.isWrapped {
+				f.Position = c.Position
+			}
 			out.Findings = append(out.Findings, f)
 		case !c.NeedsApproval():
 			continue

@@ -72,7 +72,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
+	changes := slices.Concat(objects, skipped, units, files, wrappers)
+	changes = sortChanges(append(changes, accountForWrappedObjects(findWrappers(change, mgmtResults, changes, unrendered, digests, options.MachineKinds), options)...))
 	requests := indexRequests(changes)
 	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
 

@@ -29,13 +29,13 @@ func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
 		if object := changedMachineObject(d.change, file, d.machineKinds); object != "" {
 			return d.unrenderedEditRisk(file, object, nothingReads+" the file")
 		}
-		return cmp.Or(d.riskThroughYtt(name), d.riskOfUnreferencedFile(name))
+		return cmp.Or(d.riskThroughYtt(name), d.riskOfUnreferencedFile(name), d.riskForOtherManagers(name, anyUnit))
 	case use.inherits(Evaluated) && file.IsChartData(): // It is applied only if a template outputs it.
 		if object := editMissingFromOutput(d.change, name, d.machineKinds); object != "" {
 			return d.unrenderedEditRisk(file, object, "the rendered output of its chart does not show the edit")
 		}
 	case use.inherits(Evaluated) && isUnusedChartFile(d.change, name):
-		return cmp.Or(d.riskThroughYtt(name), d.riskAsValuesOfOwnChart(name))
+		return cmp.Or(d.riskThroughYtt(name), d.riskAsValuesOfOwnChart(name), d.riskForOtherManagers(name, readsFile(name)))
 	}
 	return d.riskThroughYtt(name)
 }

@@ -28,7 +28,7 @@ type Options struct {
 	// IncludeAffectedClusters adds the Clusters outside the input whose class or templates change.
 	IncludeAffectedClusters bool
 	// MachineKinds are in-house kinds from which a controller makes pools.
-	MachineKinds []kinds.Link
+	MachineKinds kinds.Set
 	// Now is the time that the controllers are assumed to see. NowGiven is true if the user chose it.
 	Now      time.Time
 	NowGiven bool

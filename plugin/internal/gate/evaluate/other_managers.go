@@ -27,7 +27,7 @@ func (c *objectChange) whatMayReachNodes() string {
 	case deleted:
 		return "the deletion of this object"
 	case created:
-		if actsOnExistingNodes(c.new.GroupKind()) {
+		if actsOnExistingNodes(c.new) {
 			return "this new object"
 		}
 		return ""
@@ -47,8 +47,12 @@ func (c *objectChange) whatMayReachNodes() string {
 }
 
 // actsOnExistingNodes is true for a MachineConfig or ClusterCurator, and false for a kind that adds a pool or cluster.
-func actsOnExistingNodes(gk model.GroupKind) bool {
-	return gk.Group == wellknown.MachineConfigGroup || gk.Group == wellknown.OCMClusterGroup
+// A ControlPlaneMachineSet adopts the running control plane, and replaces each machine that differs from its template.
+func actsOnExistingNodes(o *model.Object) bool {
+	if o.GroupKind() == kinds.ControlPlaneMachineSet {
+		return o.Find("spec", "state").Text() != "Inactive" // Without a state, the one that the cluster has stays.
+	}
+	return o.Group() == wellknown.MachineConfigGroup || o.Group() == wellknown.OCMClusterGroup
 }
 
 // editsOnlyNulls reports whether an edit adds or drops a null, such as the `creationTimestamp: null` of generated

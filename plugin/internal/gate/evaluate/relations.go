@@ -45,16 +45,9 @@ const (
 func (r *relations) classify(c *objectChange) {
 	o := c.object()
 	ref := o.Reference()
-	c.role = kinds.RoleOf(ref.GroupKind)
+	classifyByKind(c, r.machineKinds)
 	c.isUnknownPart = r.isUnknownPart(ref)
 	switch {
-	case kinds.AnyHasKind(r.machineKinds, ref.GroupKind) && !kinds.IsMachineAPIGroup(ref.Group):
-		c.role = kinds.Product
-		c.relation = makesMachines
-		c.whyRelated = "the setting machineKinds lists this kind as one that creates machines"
-	case c.role == kinds.Product:
-		c.relation = makesMachines
-		c.whyRelated = kinds.Manager(ref.GroupKind) + " creates machines from this object"
 	case c.role != kinds.Unrelated: // its kind says enough
 	case r.mayBeNodeContent(o):
 		c.relation = configuresNodes

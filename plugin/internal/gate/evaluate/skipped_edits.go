@@ -7,7 +7,7 @@ import (
 
 // skippedEdits lists the edits of machine-related objects that Flux or Argo CD is told not to apply, for
 // example with "reconcile: disabled". The rules never see such an edit, so the report has to mention it.
-func skippedEdits(mgmtResults []mgmtResult, machineKinds []kinds.Link) []Change {
+func skippedEdits(mgmtResults []mgmtResult, machineKinds kinds.Set) []Change {
 	var out []Change
 	for _, evaluated := range mgmtResults {
 		for _, outcome := range evaluated.mgmt.Scope.Outcomes() {
@@ -18,7 +18,7 @@ func skippedEdits(mgmtResults []mgmtResult, machineKinds []kinds.Link) []Change 
 
 			edited := outcome.RenderedInHead[0]
 			o := edited.Object.Object
-			isRelated := kinds.MachineRelated(o) || kinds.AnyHasKind(machineKinds, o.GroupKind())
+			isRelated := kinds.MachineRelated(o) || machineKinds.ReachesOtherManager(o)
 			if !isRelated || !evaluated.mgmt.ShouldReport(o) {
 				continue
 			}

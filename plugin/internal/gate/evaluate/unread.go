@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A script may run `helm install -f envs/prod.yaml`, with a file that no Kustomization, HelmRelease or
@@ -36,7 +37,7 @@ type fileRisk struct {
 type scriptInputDetector struct {
 	change *pipeline.Change
 	// machineKinds count as machine-related, besides those of Cluster API and HyperShift.
-	machineKinds []kinds.Link
+	machineKinds kinds.Set
 	// baseHasMachines and headHasMachines say whether anything rendered from that revision has some.
 	baseHasMachines, headHasMachines func() bool
 	charts                           func() []machineChart
@@ -120,7 +121,43 @@ func (d scriptInputDetector) riskAsHelmValues(name, evidence string) *fileRisk {
 
 // riskAsValuesOfOwnChart checks a file in the folder of a chart, which can be values only for that chart.
 func (d scriptInputDetector) riskAsValuesOfOwnChart(name string) *fileRisk {
-	return d.riskFromSharedKey(name, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, name) })
+	return d.riskFromSharedKey(name, readsFile(name))
+}
+
+func readsFile(name string) func(*target.Unit) bool {
+	return func(u *target.Unit) bool { return slices.Contains(u.InputFiles, name) }
+}
+
+// riskForOtherManagers recognizes an edited value that a chart's template for another node manager reads. That needs no
+// approval if a trial render of the chart with the file shows an edit of those objects, since they are then compared.
+func (d scriptInputDetector) riskForOtherManagers(name string, includeUnit func(*target.Unit) bool) *fileRisk {
+	file := d.change.Files[name]
+	before, after := file.ChangedKeys()
+	isOnlyMoved := !file.InHead() && len(d.copiesOfRemoved()[name]) > 0
+	if !d.change.ComparesRevisions() || len(before) == 0 || isOnlyMoved || chart.IsExample(name) {
+		return nil
+	}
+	isVariant := func(u *target.Unit) bool { return u.IsVariantWith(name) && u.InBothRevisions() }
+	edits := changesBetween(outputOf(lists.Filter(d.change.Units.Base, isVariant)), outputOf(lists.Filter(d.change.Units.Head, isVariant)))
+	if slices.ContainsFunc(edits, func(c *objectChange) bool { return d.machineKinds.ReachesOtherManager(c.object()) }) {
+		return nil
+	}
+
+	for _, u := range d.change.Units.HeadAndBase() {
+		if u.Pending || u.Excluded || u.Variant() != nil || !includeUnit(u) {
+			continue
+		}
+		for _, c := range u.Charts() {
+			keys := chart.OtherManagerKeys(u.Graph(), c)
+			if keys == nil {
+				continue
+			}
+			if key := keys.EditedValueOfTemplates(before, after); key != "" {
+				return d.riskAsHelmValues(name, nothingReads+" this file, but it sets "+key+", from which "+u.String()+" configures nodes")
+			}
+		}
+	}
+	return nil
 }
 
 func anyUnit(*target.Unit) bool { return true }

@@ -46,6 +46,17 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 	}
 }
 
+// UnwantedUnlessWrapping is Unwanted, but a reader of wrappers also keeps those of other node managers' objects.
+func UnwantedUnlessWrapping(kinds func(model.GroupKind) bool, set machine.Set) DropFunc {
+	drop := Unwanted(kinds)
+	if kinds == nil || !ReadsWrappers(kinds) {
+		return drop
+	}
+	return func(apiVersion, kind string, text []byte) bool {
+		return drop(apiVersion, kind, text) && !set.MayEmbedOther(text)
+	}
+}
+
 // ReadsWrappers reports whether a selection includes wrappers: kinds such as ManifestWork that embed
 // pools. It then also gets objects of any other kind that embed one, and the policies that mutate one.
 func ReadsWrappers(kinds func(model.GroupKind) bool) bool {

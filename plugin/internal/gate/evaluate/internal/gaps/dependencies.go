@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -18,6 +19,12 @@ import (
 // which an empty field matches anything. Its method Names reports whether it matches an object.
 func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
+		if link == render.OtherManagersLink {
+			if f.mayChangeObjectsOf(u) {
+				return true
+			}
+			continue
+		}
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
 		}
@@ -26,6 +33,15 @@ func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) boo
 		}
 	}
 	return len(f.poolNamespacesAssumedDeleted(u, contents)) > 0
+}
+
+// mayChangeObjectsOf reports whether the base shows that the objects of u exist already. A cluster or a dump has no
+// units, so there every gap looks changed.
+func (f *finder) mayChangeObjectsOf(u *target.Unit) bool {
+	if f.change.Live || !f.change.HasBase() || f.change.BaseIsPlain() {
+		return false
+	}
+	return u.InBothRevisions() || slices.Contains(f.change.Units.Base, u)
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.

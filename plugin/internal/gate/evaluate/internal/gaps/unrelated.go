@@ -29,13 +29,22 @@ func (f *finder) whyNotUnrelated(g Gap) string {
 	if f.removesGitOpsToolOfPools(g) {
 		return "it installs the Flux or Argo CD that applies pools, and pruning that tool's CRDs can delete the pools"
 	}
+	if g.LeavesOutputUsable() && slices.Contains(g.Listed, render.OtherManagersLink) && f.mayChangeObjectsOf(g.Unit) && g.Unit.ReachesOtherManager() {
+		return mayChangeOtherManagers
+	}
 	for _, link := range g.Unit.ObjectsAtStake(g.Gap) {
-		if f.poolsDependOn(g, link) {
+		switch {
+		case !f.poolsDependOn(g, link):
+		case link == render.OtherManagersLink:
+			return mayChangeOtherManagers
+		default:
 			return "it may change " + describeLink(link) + ", on which pools may depend"
 		}
 	}
 	return ""
 }
+
+const mayChangeOtherManagers = "it may change an object from which another controller creates or configures nodes"
 
 func removesController(g Gap) bool {
 	changeRemovesGap := g.InBase

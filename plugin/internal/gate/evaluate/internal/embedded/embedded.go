@@ -1,0 +1,105 @@
+// Package embedded extracts the objects of other node managers, such as a MachineConfig, from what wraps them: a
+// Policy, a ConfigMap, a script or a template. The gate can then compare them as if they stood alone.
+package embedded
+
+import (
+	"cmp"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Manifest is an object inside a wrapper.
+type Manifest struct {
+	*model.Object
+	// At is the field of the wrapper that has the object. It is absent if the wrapper is a file.
+	At model.Value
+	// Line is where the object begins, if the wrapper is a file.
+	Line int
+	// IsForbidden is true if a Policy deletes the object, with `complianceType: mustnothave`.
+	IsForbidden bool
+}
+
+// InObject lists the manifests inside an object, except for those in the skipped fields.
+func InObject(set kinds.Set, wrapper *model.Object, skipped []model.Value) []Manifest {
+	if !kinds.MayWrap(wrapper) {
+		return nil
+	}
+	return finder{set: set, skipped: skipped}.inFields(wrapper.Value)
+}
+
+// InText lists the manifests in a text, at any depth.
+func InText(set kinds.Set, text string) []Manifest { return finder{set: set}.inText(text) }
+
+type finder struct {
+	set     kinds.Set
+	skipped []model.Value
+	// depth counts the texts around the current value.
+	depth int
+}
+
+// inFields searches an object. Its metadata may have a copy of an earlier version.
+func (f finder) inFields(object model.Value) (found []Manifest) {
+	for key, field := range object.Fields() {
+		if key != "metadata" && key != "status" {
+			found = append(found, f.inValue(field)...)
+		}
+	}
+	return found
+}
+
+func (f finder) inValue(v model.Value) (found []Manifest) {
+	if v.IsScalar() {
+		found = f.inText(kinds.DecodedText(v.Text()))
+		for i := range found {
+			found[i].At, found[i].Line = v, v.Line()
+		}
+		return found
+	}
+
+	if v.Find("apiVersion").Exists() && v.Find("kind").Exists() {
+		return f.inManifest(v)
+	}
+	for _, child := range v.Children() {
+		found = append(found, f.inValue(child)...)
+	}
+	if v.Find("complianceType").Text() == "mustnothave" {
+		for i := range found {
+			found[i].IsForbidden = true
+		}
+	}
+	return found
+}
+
+// inManifest returns the manifest itself, or else searches it as a further wrapper.
+func (f finder) inManifest(v model.Value) []Manifest {
+	if gk, found := f.set.OtherManifestKind(v); found {
+		return []Manifest{{Object: newObject(v.Node(), gk), At: v, Line: v.Line()}}
+	}
+	if slices.Contains(f.skipped, v) || !kinds.MayWrap(model.ObjectOf(v, model.Origin{})) {
+		return nil
+	}
+	return f.inFields(v)
+}
+
+// newObject makes an object of a known kind, even if a template computes its apiVersion.
+func newObject(root *yaml.Node, gk model.GroupKind) *model.Object {
+	o := model.NewObject(root, model.Origin{})
+	if o.GroupKind() != gk {
+		o.APIVersion, o.Kind = gk.Group+"/v1", gk.Kind
+	}
+	o.Name = cmp.Or(o.Name, o.Find("name").Text()) // A generate rule of Kyverno has no metadata.
+	return o
+}
+
+// unparsedObject stands for a manifest that cannot be parsed, so that any edit of its text counts.
+func unparsedObject(link kinds.Link, text string) *model.Object {
+	root := &yaml.Node{Kind: yaml.MappingNode}
+	manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode(link.Name))
+	manifest.SetAt(root, []string{"its text"}, manifest.StringNode(text))
+	return newObject(root, model.GroupKind{Group: link.Group, Kind: link.Kind})
+}
