@@ -22,8 +22,9 @@ type Variant struct {
 
 // variant is the part of a Variant that is known before rendering. Its paths are those within the repository.
 type variant struct {
-	file   string
-	edited bool
+	file              string
+	edited            bool
+	onlyOtherManagers bool
 	// defaultsUnit is the unit of the chart with its defaults.
 	defaultsUnit ID
 }
@@ -31,6 +32,20 @@ type variant struct {
 // MakeVariant marks r as a variant. defaults is the recipe of the same chart without the values file.
 func (r *Recipe) MakeVariant(defaults *Recipe, file string, edited bool) {
 	r.variant = &variant{file: file, edited: edited, defaultsUnit: defaults.node.id}
+}
+
+// KeepOnlyOtherManagers makes a variant drop the objects that do not concern other node managers.
+func (r *Recipe) KeepOnlyOtherManagers() {
+	r.variant.onlyOtherManagers = true
+	set := r.Graph.Kinds
+	r.AddStep(func(out *Output) {
+		out.Objects = slices.DeleteFunc(out.Objects, func(o *Object) bool { return !set.ReachesOtherManager(o.Object) })
+	})
+}
+
+// HasOnlyOtherManagers reports whether a unit is such a variant. It says nothing about the rest of its chart.
+func (u *Unit) HasOnlyOtherManagers() bool {
+	return u.node != nil && u.node.variant != nil && u.node.variant.onlyOtherManagers
 }
 
 // Variant describes a unit that is a variant. It returns nil for any other unit.

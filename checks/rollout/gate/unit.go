@@ -34,7 +34,7 @@ func (u Unit) finding() model.Finding {
 	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: advice.Fix()}
 	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
-		f.Object = u.Object.Ref()
+		f.Object, f.Subject = u.Object.Ref(), u.Wrapper
 		f.Folder, f.ManagementCluster = u.Folder, u.ManagementCluster
 	} else {
 		f.Subject = u.Kind + "/" + u.Name

@@ -31,6 +31,36 @@ func CompareAppSet(base, head *target.Unit) AppSetChange {
 	return AppSetChange{DeletedNamespaces: c.deletedNamespaces(), EditedConfigs: c.editedConfigs(), IsExact: c.isExact()}
 }
 
+// SourceEdit has what some clusters of an ApplicationSet get before and after a change.
+type SourceEdit struct{ Old, New []render.SourceObject }
+
+// EditedSources renders both revisions of each possible source that a change adds, edits or removes. It omits the
+// sources that do not build. Either revision of the ApplicationSet may be nil.
+func EditedSources(base, head *target.Unit) (edits []SourceEdit) {
+	before, after := sourcesOfAppSet(base), sourcesOfAppSet(head)
+	for _, source := range after.changedIn(before) {
+		edit := SourceEdit{New: source.Render().Objects}
+		isKnown := source.Render().IsBuilt && before.canProveAbsence(source, after)
+		if predecessors := before.counterpartsOf(source); len(predecessors) > 0 {
+			edit.Old = predecessors[0].Render().Objects
+		}
+		if isKnown {
+			edits = append(edits, edit)
+		}
+	}
+	for _, source := range before.changedIn(after) {
+		if len(after.byKey[source.Key]) > 0 || !after.canProveAbsence(source, before) {
+			continue
+		}
+		edit := SourceEdit{Old: source.Render().Objects}
+		if defaults := after.counterpartsOf(source); len(defaults) > 0 { // A cluster loses its values file.
+			edit.New = defaults[0].Render().Objects
+		}
+		edits = append(edits, edit)
+	}
+	return edits
+}
+
 type appSetComparison struct {
 	before, after appSetSources
 	// oldSources are those that the change edits or removes, and newSources those that it edits or adds.

@@ -60,6 +60,10 @@ func (p possibleSource) examine() sourceBounds {
 	relevant := lists.Filter(rendered.Objects, mayMatterToPools)
 	if !slices.ContainsFunc(relevant, objectMayMakeMachines) {
 		result.bounds = render.Bounds{Extent: render.OnlyListed, Listed: lists.Map(relevant, linkTo)}
+		reachesOtherManager := func(o *render.Object) bool { return p.build.Graph.Kinds.ReachesOtherManager(o.Object) }
+		if isChart && slices.ContainsFunc(rendered.Objects, reachesOtherManager) { // A folder is also rendered by itself.
+			result.bounds.Listed = append(result.bounds.Listed, render.OtherManagersLink)
+		}
 	}
 	if !isChart { // the objects are exact, so an edit of an unrelated one need not count
 		result.digest = manifest.Hash(lists.Map(relevant, func(o *render.Object) string { return manifest.Canonical(o.Value) })...)

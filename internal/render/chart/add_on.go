@@ -33,7 +33,7 @@ type addOn struct {
 func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, otherValues []string) (addOn, bool) {
 	texts := append(visibleTexts(rel, options), otherValues...)
 	text := scanAddOn(r.Graph, c, texts)
-	if !text.hasWorkloads || text.mayAffectMachines() || hasOtherManifests(r.Graph, c, texts) {
+	if !text.hasWorkloads || text.mayAffectMachines() {
 		return addOn{}, false
 	}
 
@@ -50,6 +50,9 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 	listed := objectsOfAddOn(text, objects, hidden, rel.PostRenderers)
 	if slices.Contains(listed, computedNamespace) {
 		listed = append(listed, readableNamespaces(c, options, otherValues)...)
+	}
+	if hasOtherManifests(r.Graph, c, texts) {
+		listed = append(listed, render.OtherManagersLink)
 	}
 	assumption := ""
 	if rel.hasUnreadableSource() && (text.emitsValuesAsDocuments || text.computesType) {

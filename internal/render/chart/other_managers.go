@@ -60,10 +60,3 @@ func hasOtherManifests(g *render.Graph, c *helm.Chart, texts []string) bool {
 	})
 	return inTemplates || slices.ContainsFunc(texts, hasManifest)
 }
-
-// keepOnlyOtherManagers returns a step that drops all objects which do not concern other node managers.
-func keepOnlyOtherManagers(set kinds.Set) func(*render.Output) {
-	return func(out *render.Output) {
-		out.Objects = slices.DeleteFunc(out.Objects, func(o *render.Object) bool { return !set.ReachesOtherManager(o.Object) })
-	}
-}

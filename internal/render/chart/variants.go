@@ -135,7 +135,7 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 
 	switch {
 	case !c.mentionsPoolKinds() && !c.seemsToInstallController():
-		r.AddStep(keepOnlyOtherManagers(g.Kinds))
+		r.KeepOnlyOtherManagers()
 		r.AddStep(makeGapsHarmless)
 	case !c.mentionsPoolKinds():
 		// The chart only seems to install a controller, and the file may be one of several layers. So

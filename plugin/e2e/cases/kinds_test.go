@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 )
 
 // kindClass is a kind whose edit may replace nodes. In its manifest, IMAGE stands for a value that does so.
@@ -56,6 +58,8 @@ type delivery struct {
 	files func(manifest string) fileSet
 	// isOpaque is true if the objects cannot be compared field by field, so that a harmless edit may be blocked.
 	isOpaque bool
+	// isOpaqueIfDeclared says the same of a kind in machineKinds alone.
+	isOpaqueIfDeclared bool
 	// unrelated is the setting of that name.
 	unrelated string
 }
@@ -88,7 +92,7 @@ func chartWith(template string) fileSet {
 	return fileSet{
 		"chart/Chart.yaml":           "apiVersion: v2\nname: nodes\nversion: 1.0.0\n",
 		"chart/values.yaml":          "workers: {enabled: false, bootImage: default}\nwebPort: default\n",
-		"chart/templates/nodes.yaml": edit(template, "IMAGE", "{{ .Values.workers.bootImage }}"),
+		"chart/templates/nodes.yaml": strings.ReplaceAll(template, "IMAGE", "{{ .Values.workers.bootImage }}"),
 		"chart/templates/web.yaml":   workload + "spec: {port: {{ .Values.webPort }}}\n",
 	}
 }
@@ -98,6 +102,22 @@ kind: HelmRelease
 metadata: {name: nodes, namespace: fleet}
 spec:
   chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: flux-system}}}
+`
+
+const setOfUnknownClusters = `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: nodes, namespace: argocd}
+spec:
+  generators: [{clusters: {}}]
+  template:
+    metadata: {name: 'nodes-{{name}}'}
+    spec:
+      project: default
+      destination: {server: '{{server}}', namespace: fleet}
+      source:
+        repoURL: https://git.example.com/team/fleet
+        path: chart
+        helm: {valueFiles: ['/sites/{{name}}.yaml']}
 `
 
 // withEncryptedValues installs a chart with a Secret that SOPS has encrypted as a whole.
@@ -177,6 +197,15 @@ var deliveries = []delivery{
 			"hub/overlays/east/a_patch.yaml": "spec: {image: IMAGE}\n",
 		}
 	}},
+	{name: "a chart of an ApplicationSet", isOpaqueIfDeclared: true, files: func(m string) fileSet {
+		files := withFile(chartWith(m), "apps/set.yaml", setOfUnknownClusters)
+		return withFile(files, "sites/east.yaml", "workers: {bootImage: IMAGE}\nwebPort: NOTE\n")
+	}},
+	{name: "a chart that lacks a required value", isOpaqueIfDeclared: true, files: func(m string) fileSet {
+		files := chartWith(edit(m, "IMAGE", "{{ required \"set it\" .Values.site }}-literal"))
+		files["chart/templates/nodes.yaml"] = edit(files["chart/templates/nodes.yaml"], "literal", "IMAGE")
+		return withFile(files, "chart/values.yaml", "webPort: NOTE\n")
+	}},
 	{name: "ytt", isOpaque: true, files: func(m string) fileSet {
 		return fileSet{
 			"hub/a.yaml":      "#@ load(\"@ytt:data\", \"data\")\n---\n" + edit(m, "IMAGE", "#@ data.values.image"),
@@ -185,11 +214,15 @@ var deliveries = []delivery{
 	}},
 }
 
-// repository returns the files with a class of kind, beside a pool that no edit touches.
+// besidePool adds the settings, and a pool that no edit touches.
+func besidePool(files fileSet) fileSet {
+	all := fileSet{"clusters/shop.yaml": edit(wrappedPool, "name: web\n", "name: other\n"), ".rollout-pin.yaml": "machineKinds: [Farm.example.com]\n"}
+	maps.Copy(all, files)
+	return all
+}
+
 func (d delivery) repository(c kindClass) fileSet {
-	files := d.files(c.manifest)
-	files["clusters/shop.yaml"] = edit(wrappedPool, "name: web\n", "name: other\n")
-	files[".rollout-pin.yaml"] = "machineKinds: [Farm.example.com]\n"
+	files := besidePool(d.files(c.manifest))
 	if d.unrelated != "" {
 		files[".rollout-pin.yaml"] += fmt.Sprintf("unrelated: [%q]\n", d.unrelated)
 	}
@@ -220,6 +253,7 @@ func TestKindsAreJudgedAlikeInEveryDelivery(t *testing.T) {
 				files := d.repository(c)
 				dir := commitAndEdit(t, filledIn(files), filledIn(files, "IMAGE", "second"))
 				assert.Equal(t, 1, runGate(t, dir).code, "an edit that replaces nodes")
+				assert.Equal(t, 1, runGate(t, dir, "--changed-only").code, "that edit, with --changed-only")
 
 				assertPasses := func(what string, pairs ...string) {
 					overwrite(t, dir, filledIn(files, pairs...))
@@ -227,8 +261,8 @@ func TestKindsAreJudgedAlikeInEveryDelivery(t *testing.T) {
 					assert.Zero(t, report.code, "%s: %v", what, report.errors())
 				}
 				assertPasses("an unchanged object", "name: other\n", "name: other # a comment\n")
-				// The wrapper of a pool is judged as a whole, and so is a file with a kind in machineKinds.
-				if !d.isOpaque && (c == karpenterPool || c == machineConfig) {
+				isOpaque := d.isOpaque || d.isOpaqueIfDeclared && c == declaredKind
+				if !isOpaque && c != clusterAPIPool { // The wrapper of a pool is judged as a whole.
 					assertPasses("an edit of the wrapper alone", "NOTE", "high")
 				}
 				if !d.isOpaque && c == karpenterPool {
@@ -255,4 +289,120 @@ func TestEachBlockOfAnotherManagerCanBeApproved(t *testing.T) {
 			assert.Equal(t, 1, runGate(t, dir, "--require-approval").code, "the approval is for another image")
 		})
 	}
+}
+
+func TestEditsInsideWrappers(t *testing.T) {
+	config, karpenter := machineConfig.manifest, karpenterPool.manifest
+	policy := inPolicy(config)
+	otherConfig := edit(config, "99-worker", "98-worker")
+	heredocs := "kubectl apply -f - <<EOF\n" + karpenter + "EOF\nkubectl apply -f - <<EOF\n" + config + "EOF\n"
+	branches := edit(config, "  osImageURL: IMAGE\n", "{% if big %}\n  osImageURL: big\n{% else %}\n  osImageURL: small\n{% endif %}\n")
+	guarded := edit(config, "spec:\n", "spec:\n{% if fips %}\n  fips: true\n{% endif %}\n")
+	hcl := "resource \"kubernetes_manifest\" \"a\" {\n  manifest = {\n    apiVersion = \"karpenter.k8s.aws/v1\"\n    kind = \"EC2NodeClass\"\n" +
+		"    spec = {\n      role = \"small\"\n    }\n  }\n}\n"
+	role := "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a}\nrules: [{apiGroups: [karpenter.sh], resources: [nodepools], verbs: [get]}]\n"
+	status := inPolicy("apiVersion: machineconfiguration.openshift.io/v1\nkind: MachineConfigPool\nmetadata: {name: worker}\nstatus: {machineCount: 3}\n")
+	computedAPI := edit(config, "machineconfiguration.openshift.io/v1", "{{ api }}")
+	controlPlaneSet := "apiVersion: machine.openshift.io/v1\nkind: ControlPlaneMachineSet\nmetadata: {name: cluster}\nspec: {state: Active}\n"
+
+	for name, c := range map[string]struct {
+		before, after fileSet
+		blocked       int
+	}{
+		"a new MachineConfig":              {nil, fileSet{"a.yaml": policy}, 1},
+		"a new pool of Karpenter":          {nil, fileSet{"a.yaml": inPolicy(karpenter)}, 0},
+		"a new object of machineKinds":     {nil, fileSet{"a.yaml": inPolicy(declaredKind.manifest)}, 0},
+		"a new active control plane set":   {nil, fileSet{"a.yaml": inPolicy(controlPlaneSet)}, 1},
+		"a new inactive control plane set": {nil, fileSet{"a.yaml": edit(controlPlaneSet, "Active", "Inactive")}, 0},
+		"the wrapper is removed":           {fileSet{"a.yaml": inManifestWork(karpenter)}, nil, 1},
+		"the wrapper is renamed":           {fileSet{"a.yaml": policy}, fileSet{"a.yaml": edit(policy, "name: nodes", "name: hosts")}, 0},
+		"the work is for another cluster":  {fileSet{"a.yaml": inManifestWork(karpenter)}, fileSet{"a.yaml": edit(inManifestWork(karpenter), "east", "west")}, 1},
+		"the policy forbids the object":    {fileSet{"a.yaml": policy}, fileSet{"a.yaml": edit(policy, "musthave", "mustnothave")}, 1},
+		"the policy tests only a status":   {fileSet{"a.yaml": status}, fileSet{"a.yaml": edit(status, "Count: 3", "Count: 4")}, 0},
+		"the objects are reordered":        {fileSet{"a.yaml": inConfigMap("a", config+"---\n"+otherConfig)}, fileSet{"a.yaml": inConfigMap("a", otherConfig+"---\n"+config)}, 0},
+		"base64 in a Secret":               {fileSet{"a.yaml": inSecret(config)}, fileSet{"a.yaml": inSecret(edit(config, "IMAGE", "other"))}, 1},
+		"a role names the kind":            {fileSet{"a.yaml": inConfigMap("a", role)}, fileSet{"a.yaml": inConfigMap("a", edit(role, "get", "list"))}, 0},
+		"a README has the manifest":        {fileSet{"README.md": config}, fileSet{"README.md": edit(config, "IMAGE", "other")}, 0},
+		"a template moves":                 {fileSet{"a.j2": guarded}, fileSet{"b/a.j2": guarded}, 0},
+		"a condition changes":              {fileSet{"a.j2": guarded}, fileSet{"a.j2": edit(guarded, "if fips", "if not fips")}, 1},
+		"a field moves into a branch":      {fileSet{"a.j2": guarded}, fileSet{"a.j2": edit(guarded, "{% endif %}\n", "") + "{% endif %}\n"}, 1},
+		"the first of two branches":        {fileSet{"a.j2": branches}, fileSet{"a.j2": edit(branches, "URL: big", "URL: huge")}, 1},
+		"the second of two branches":       {fileSet{"a.j2": branches}, fileSet{"a.j2": edit(branches, "small", "tiny")}, 1},
+		"a computed apiVersion":            {fileSet{"a.j2": computedAPI}, fileSet{"a.j2": edit(computedAPI, "IMAGE", "other")}, 1},
+		"the second of two heredocs":       {fileSet{"a.sh": heredocs}, fileSet{"a.sh": edit(heredocs, "osImageURL", "kernelType")}, 1},
+		"an object of Terraform":           {fileSet{"a.tf": hcl}, fileSet{"a.tf": edit(hcl, "small", "big")}, 1},
+		"a wrapper that also has a pool": {
+			fileSet{"a.yaml": inConfigMap("a", config+"---\n"+wrappedNodePool)},
+			fileSet{"a.yaml": inConfigMap("a", edit(config, "IMAGE", "other")+"---\n"+wrappedNodePool)}, 1,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			report := runGate(t, commitAndEdit(t, besidePool(c.before), besidePool(c.after)))
+			assert.Len(t, report.errors(), c.blocked)
+		})
+	}
+}
+
+func TestTwoPoliciesWithTheSameObjectAreApprovedApart(t *testing.T) {
+	east := inPolicy(machineConfig.manifest)
+	files := fileSet{"east.yaml": east, "west.yaml": edit(east, "name: nodes", "name: west", "IMAGE", "IMAGE-west")}
+	dir := commitAndEdit(t, filledIn(files), filledIn(files, "IMAGE", "second"))
+	require.Len(t, runGate(t, dir).errors(), 2)
+
+	for i, name := range []string{"Policy/policies/west", "MachineConfig/99-worker"} {
+		approved, err := pool.run(request{dir, []string{"approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed", name}, nil})
+		require.NoError(t, err)
+		assert.Len(t, runGate(t, dir, "--require-approval").errors(), 1-i, "%s%s", approved.Stdout, approved.Stderr)
+	}
+}
+
+func TestOnlyABaseFileThatHasTheWrapperBlocksIt(t *testing.T) {
+	for _, c := range []kindClass{machineConfig, declaredKind} {
+		for name, wrapper := range map[string]string{"Policy": inPolicy(c.manifest), "ConfigMap": inConfigMap("nodes", c.manifest)} {
+			t.Run(c.name+" in a "+name, func(t *testing.T) {
+				t.Parallel()
+				old, edited := edit(wrapper, "IMAGE", "first"), edit(wrapper, "IMAGE", "second")
+				dir := writeFiles(t, fileSet{
+					".rollout-pin.yaml": "machineKinds: [Farm.example.com]\n",
+					"new.yaml":          wrappedPool + "---\n" + edited,
+					"with.yaml":         wrappedPool + "---\n" + old,
+					"without.yaml":      wrappedPool,
+				})
+				code, _ := gateOf(t, dir, "-f", "new.yaml", "--base", "with.yaml")
+				assert.Equal(t, 1, code, "the base file has the wrapper")
+				code, _ = gateOf(t, dir, "-f", "new.yaml", "--base", "without.yaml")
+				assert.Equal(t, 0, code, "the base file lacks the wrapper")
+
+				server := fakekube.New(t)
+				server.Kinds = append(server.Kinds, fakekube.Kind{Group: "policy.open-cluster-management.io", Version: "v1", Resource: "policies", Kind: "Policy"})
+				server.Add(t, old)
+				overwrite(t, dir, fileSet{"new.yaml": edited})
+				code, changes := gateOf(t, dir, "-f", "new.yaml", "--base", "live", "--kubeconfig", server.Kubeconfig(t, "", "hub"), "--cache-dir", t.TempDir())
+				assert.Equal(t, 0, code, "the base is the cluster: %v", changes)
+			})
+		}
+	}
+}
+
+func TestAnApprovedChartCoversItsObjectsWithUneditedValues(t *testing.T) {
+	files := besidePool(withFile(chartWith(ifEnabled(machineConfig.manifest)), "envs/prod.yaml", "workers: {enabled: true}\nwebPort: 80\n"))
+	edited := files.edited("chart/templates/nodes.yaml", "osImageURL", "kernelType")
+	dir := commitAndEdit(t, files, edited)
+	approved, err := pool.run(request{dir, []string{"approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed", "Chart/chart"}, nil})
+	require.NoError(t, err)
+	assert.Empty(t, runGate(t, dir, "--require-approval").errors(), "%s%s", approved.Stdout, approved.Stderr)
+
+	overwrite(t, dir, fileSet{"envs/prod.yaml": "workers: {enabled: true, bootImage: other}\nwebPort: 80\n"})
+	assert.Equal(t, 1, runGate(t, dir, "--require-approval").code)
+}
+
+func TestUnrelatedExcusesNoEditOfADownloadedChart(t *testing.T) {
+	release := edit(localRelease, "name: flux-system", "name: charts") + "  values: {workers: {bootImage: IMAGE}, webPort: NOTE}\n---\n" +
+		"apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: {name: charts, namespace: fleet}\n" +
+		"spec: {url: 'https://git.example.com/team/charts', ref: {branch: main}}\n"
+	files := besidePool(fileSet{"live/release.yaml": release})
+	flags := []string{"--unrelated", "nodes", "--source", "https://git.example.com/team/charts=" + writeFiles(t, chartWith(machineConfig.manifest))}
+	assert.Equal(t, 1, runGate(t, commitAndEdit(t, filledIn(files), filledIn(files, "IMAGE", "second")), flags...).code)
+	assert.Zero(t, runGate(t, commitAndEdit(t, filledIn(files), filledIn(files, "NOTE", "high")), flags...).code)
 }

@@ -21,6 +21,7 @@ import (
 //
 //   - contain pools,
 //   - cause a rollout, a deletion or a scale-down,
+//   - edit an object of another node manager, such as Karpenter,
 //   - delete a Namespace or edit a ConfigMap where an ApplicationSet keeps the pool from getting a verdict, or
 //   - render a HelmRelease or other unit that fails the check for as long as it is unrendered.
 func (a attempt) showsMoreThan(other attempt) bool {
@@ -30,7 +31,7 @@ func (a attempt) showsMoreThan(other attempt) bool {
 	if a.evaluationErr != nil || other.evaluationErr != nil {
 		return false
 	}
-	if a.replacesMoreMachines(other) || evaluate.EndangersMorePools(other.result.Gaps, a.result.Gaps) {
+	if a.replacesMoreMachines(other) || a.editsMoreOfOtherManagers(other) || evaluate.EndangersMorePools(other.result.Gaps, a.result.Gaps) {
 		return true
 	}
 	return slices.ContainsFunc(other.result.Gaps, func(unrendered evaluate.Gap) bool {
@@ -63,7 +64,7 @@ func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int 
 	signs := 0
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
 		if include(u) && u.ShowsPools() {
-			machineObjects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
+			machineObjects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, u.Kinds()) })
 			signs += 1 + len(machineObjects)
 		}
 	}
@@ -80,6 +81,14 @@ func (a attempt) replacesMoreMachines(withoutDownloads attempt) bool {
 		}
 	}
 	return false
+}
+
+func (a attempt) editsMoreOfOtherManagers(withoutDownloads attempt) bool {
+	set := a.comparison.change.Pruning.MachineKinds
+	count := func(result *evaluate.Result) int {
+		return len(lists.Filter(result.Changes, func(c evaluate.Change) bool { return c.BlocksForOtherManager(set) }))
+	}
+	return !a.stopsRendering() && count(a.result) > count(withoutDownloads.result)
 }
 
 // stopsRendering reports whether a tried unit renders less in the head than in the base, as when its new version is not

@@ -91,6 +91,7 @@ func (a approver) Unit(request approvalRequest) gate.Approval {
 		a.matcher.Unit,
 		a.approvalOfCoveringUnits,
 		a.approvalOfGeneratingSets,
+		a.approvalOfChart,
 		forRequest(a.repairApproval),
 		a.formerUnitApproval,
 	)
@@ -108,6 +109,15 @@ func (a approver) approvalOfCoveringUnits(request approvalRequest) gate.Approval
 
 func (a approver) approvalOfGeneratingSets(request approvalRequest) gate.Approval {
 	return approvalOfAll(a.gate.generatingSets(a.gate.neededByRequest[request].coveredBy), a.matcher.Unit)
+}
+
+func (a approver) approvalOfChart(request approvalRequest) gate.Approval {
+	for _, ofChart := range a.gate.neededByRequest[request].chartApprovals {
+		if answer := a.matcher.Unit(ofChart); isApprovedNowOrLater(answer) {
+			return answer
+		}
+	}
+	return gate.Approval{}
 }
 
 type (

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -73,8 +74,8 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
-	// isWrapped is true if that object is inside another, or in a file that was not rendered.
-	isWrapped bool
+	// wrapper is set if that object is inside another, or in a file that was not rendered: see changedWrapper.id.
+	wrapper string
 	// outcome is what the sync does to all definitions of that object. It is nil for input that needed no rendering.
 	outcome    *apply.Outcome
 	precedence precedence
@@ -96,6 +97,11 @@ func (c Change) Title() string {
 // NeedsApproval reports whether the change fails the gate by itself, and not through a unit
 // that could not be rendered.
 func (c Change) NeedsApproval() bool { return c.needed != nil && c.Type != Unit }
+
+// BlocksForOtherManager reports whether an object of another node manager fails the gate.
+func (c Change) BlocksForOtherManager(set kinds.Set) bool {
+	return c.NeedsApproval() && c.object != nil && set.IsOfOtherManager(c.object.GroupKind())
+}
 
 func sortChanges(changes []Change) []Change {
 	slices.SortStableFunc(changes, func(a, b Change) int {
@@ -122,8 +128,8 @@ func describeChanges(changes []Change) (out model.Result) {
 		case c.Disposition == NotCovered && c.object != nil:
 			f := delivery.NotCovered(c.object, c.Reason)
 			f.ManagementCluster = c.managementCluster
-			if c.isWrapped {
-				f.Position = c.Position
+			if c.wrapper != "" {
+				f.Position, f.Subject = c.Position, c.wrapper
 			}
 			out.Findings = append(out.Findings, f)
 		case !c.NeedsApproval():

@@ -73,7 +73,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	changes := slices.Concat(objects, skipped, units, files, wrappers)
-	changes = sortChanges(append(changes, accountForWrappedObjects(findWrappers(change, mgmtResults, changes, unrendered, digests, options.MachineKinds), options)...))
+	wrapped := findWrappedChanges(change, mgmtResults, changes, unrendered, digests, options.MachineKinds) // such as a MachineConfig in a Policy
+	changes = sortChanges(withWrappedObjects(changes, accountForWrappedObjects(wrapped, options)))
 	requests := indexRequests(changes)
 	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
 

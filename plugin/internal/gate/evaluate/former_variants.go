@@ -49,6 +49,15 @@ func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool 
 	return lists.Map(valuesFileGaps, digestOf)
 }
 
+// chartRequestsCovering lists the approvals of a chart, each of which also approves an object of another node manager
+// that a variant renders.
+func chartRequestsCovering(scope *pipeline.Scope, digests *unitDigests, ref model.Reference) []approvalRequest {
+	return lists.Map(chartDigestsCoveringPool(scope, digests, ref), func(digest string) approvalRequest {
+		chart := digests.find(scope.Folder, variantDelivering(scope, ref).Chart).unit
+		return approvalRequest{Kind: chart.Kind, Namespace: chart.Namespace, Name: chart.Name, Target: chart.Environment, Digest: digest}
+	})
+}
+
 func isNewOrChangedGap(chartInHead *target.Unit, gap render.Gap) bool {
 	return !chartInHead.BaseVersion().HasEqualGap(gap)
 }

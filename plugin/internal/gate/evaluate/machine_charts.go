@@ -20,7 +20,7 @@ import (
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, guessed []machineChart
 	for _, u := range change.Units.HeadAndBase() { // each Helm release or Kustomization, after and before the change
-		if u.Pending { // Its render was skipped.
+		if u.Pending || u.HasOnlyOtherManagers() { // Its render was skipped, or is partial.
 			continue
 		}
 		isPoolOrTemplate := target.ShapesMachines(machineKinds)

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -67,6 +68,9 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		},
 	}
 	needed.request.ManagementCluster = entry.managementCluster
+	if c.outcome != nil && slices.ContainsFunc(c.outcome.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.HasOnlyOtherManagers() }) {
+		needed.chartApprovals = chartRequestsCovering(mgmt.Scope, r.digests, o.Reference())
+	}
 	if len(c.stillUsedBy) > 0 {
 		needed.formerFile = c.namePosition().File
 	}

@@ -67,9 +67,17 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 
 // changedObjects lists the definitions that differ in one management cluster.
 func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
+	return changedObjectsOf(func(model.GroupKind) bool { return true }, mgmt, relations, withoutOutput)
+}
+
+// changedObjectsOf is changedObjects for some kinds.
+func changedObjectsOf(isWanted func(model.GroupKind) bool, mgmt management.Cluster, relations *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
 	var out []*objectChange
 	if len(mgmt.Scope.Outcomes()) == 0 { // plain manifests, which no unit delivers
 		for _, o := range mgmt.Desired.All() {
+			if !isWanted(o.GroupKind()) {
+				continue
+			}
 			if c := compareObjects(mgmt.Base.Find(o.Reference()), o, ""); c != nil {
 				out = append(out, c)
 			}
@@ -77,6 +85,9 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 		return out
 	}
 	for _, o := range slices.Concat(mgmt.Scope.Outcomes(), mgmt.Scope.Further()) {
+		if !isWanted(o.GroupKind) {
+			continue
+		}
 		if c := reportableChange(mgmt, o, relations, withoutOutput); c != nil {
 			c.outcome, c.isFurther = o, isFurther(mgmt, o)
 			out = append(out, c)

@@ -27,6 +27,8 @@ type neededApproval struct {
 	formerDigests []string
 	// formerFile, if set, is the file at which earlier releases reported the change.
 	formerFile string
+	// chartApprovals are those of the chart that renders the object with a values file. Any one is enough.
+	chartApprovals []approvalRequest
 }
 
 // note returns the entry for the report's list of what was not evaluated.

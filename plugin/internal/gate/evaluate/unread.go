@@ -212,7 +212,7 @@ func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 // count: a user who has listed envs/dev.yaml there may still install envs/prod.yaml from a script.
 func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
 	for _, u := range units {
-		if !u.IsDeclared() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {
+		if !u.IsDeclared() && !u.HasOnlyOtherManagers() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {
 			return true
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/embedded"
@@ -51,14 +52,27 @@ type wrappedChange struct {
 }
 
 // accountForWrappedObjects returns an entry for each object that changes inside the wrappers.
-func accountForWrappedObjects(wrappers []*changedWrapper, options Options) []Change {
+func accountForWrappedObjects(changes []wrappedChange, options Options) []Change {
 	type key struct {
-		wrapper *changedWrapper
+		wrapper, target string
 		model.Reference
 	}
-	sameName := lists.GroupBy(compareWrappedObjects(wrappers), func(c wrappedChange) key { return key{c.wrapper, c.shown().Reference()} })
+	sameName := lists.GroupBy(changes, func(c wrappedChange) key { return key{c.wrapper.id, c.wrapper.entry.Target, c.shown().Reference()} })
 	return lists.Map(sameName, func(changes []wrappedChange) Change { return entryOfWrapped(changes, options) })
 }
+
+// withWrappedObjects adds the entries of the objects inside wrappers. A wrapper then no longer counts as unrelated.
+func withWrappedObjects(entries, wrapped []Change) []Change {
+	isWrapper := lists.Set(lists.Map(wrapped, func(c Change) string { return c.wrapper }))
+	for i, c := range entries {
+		if c.Disposition == Outside && (c.Type == File && isWrapper[c.Name] || c.Type == Object && isWrapper[wrapperID(c.object)]) {
+			entries[i].Disposition, entries[i].Reason, entries[i].PassesUnread = Evaluated, "the objects inside it are compared", false
+		}
+	}
+	return append(entries, wrapped...)
+}
+
+func wrapperID(o *model.Object) string { return o.Kind + "/" + o.Namespace + "/" + o.Name }
 
 // compareWrappedObjects pairs the objects of each wrapper by their names, and then the rest with those of its peers.
 func compareWrappedObjects(wrappers []*changedWrapper) []wrappedChange {
@@ -140,10 +154,13 @@ func (w *changedWrapper) compare(old, changed embedded.Manifest) []wrappedChange
 // shown returns the object as the report names it.
 func (c wrappedChange) shown() *model.Object {
 	o := *c.object()
-	if c.wrapper.hidesNames || embedded.IsComputed(o.Name) {
+	isHidden := func(name string) bool {
+		return c.wrapper.hidesNames || embedded.IsComputed(name) || appset.IsOpaque(name)
+	}
+	if isHidden(o.Name) {
 		o.Name = ""
 	}
-	if c.wrapper.hidesNames || embedded.IsComputed(o.Namespace) {
+	if isHidden(o.Namespace) {
 		o.Namespace = ""
 	}
 	return &o
@@ -156,7 +173,7 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 		classifyByKind(c.objectChange, options.MachineKinds)
 		o, entry := c.shown(), c.wrapper.entry
 		entry.Type, entry.Kind, entry.Namespace, entry.Name = Object, o.Kind, o.Namespace, o.Name
-		entry.Position, entry.object, entry.isWrapped = c.position, o, true
+		entry.Position, entry.object, entry.wrapper = c.position, o, c.wrapper.id
 		entry.Disposition, entry.Reason = c.disposition()
 		entry.Reason += " (in " + c.wrapper.title + ")"
 		return entry
@@ -167,7 +184,7 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 	}
 
 	w := changes[0].wrapper
-	parts := append(lists.Map(changes, wrappedChange.content), w.hiddenDigests...)
+	parts := lists.FlatMap(changes, func(c wrappedChange) []string { return append([]string{c.content()}, c.wrapper.hiddenDigests...) })
 	entry.needed = &neededApproval{coveredBy: w.coveredBy, request: approvalRequest{
 		Kind: entry.Kind, Namespace: entry.Namespace, Name: entry.Name, Wrapper: w.id, Target: entry.Target,
 		Object: entry.object, Position: entry.Position, ManagementCluster: entry.managementCluster,

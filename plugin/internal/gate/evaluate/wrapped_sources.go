@@ -1,16 +1,20 @@
 package evaluate
 
 import (
-	"cmp"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/embedded"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
@@ -18,60 +22,138 @@ import (
 // This file lists the changed objects and files whose content wrapped_objects.go compares. A wrapper that needs an
 // approval as a whole is left out, so that one edit needs one approval.
 
-// findWrappers lists the wrappers of a change. entries are the report's other entries.
+// findWrappedChanges lists the objects that change inside wrappers. entries are the report's other entries.
 //
 // Against a live base there are none. The role may not read a wrapper, which would then look new at every sync. For a
 // like reason, a base file counts only if it has the wrapper too.
-func findWrappers(change *pipeline.Change, mgmtResults []mgmtResult, entries []Change, gaps []Gap, digests *unitDigests, set kinds.Set) []*changedWrapper {
+func findWrappedChanges(change *pipeline.Change, mgmtResults []mgmtResult, entries []Change, gaps []Gap, digests *unitDigests, set kinds.Set) []wrappedChange {
 	if !change.HasBase() || change.Live {
 		return nil
 	}
-	reporter := objectReporter{digests: digests}
-	objects := lists.FlatMap(mgmtResults, func(evaluated mgmtResult) []*changedWrapper {
-		return reporter.wrappersAmongObjects(evaluated.mgmt, entries, gaps, set)
-	})
-	files := lists.Filter(entries, func(entry Change) bool { return entry.Type == File })
-	return append(objects, wrappersAmongFiles(change, files, gaps, set)...)
-}
-
-// wrappersAmongObjects lists the changed objects of one management cluster that embed those of other managers.
-func (r objectReporter) wrappersAmongObjects(mgmt management.Cluster, entries []Change, gaps []Gap, set kinds.Set) []*changedWrapper {
-	isBlocked := blockedObjects(entries, mgmt.Scope.Folder)
-	return lists.FilterMap(everyChangedObject(mgmt, gaps), func(c *objectChange) (*changedWrapper, bool) {
-		o := c.object()
-		c.base = baseKindOf(mgmt, c)
-		isValuesOfUnit := manifest.DefinesUnit(o.GroupKind()) && !manifest.IsWrapper(o.GroupKind())
-		switch {
-		case set.RoleOf(o.GroupKind()) != kinds.Unrelated, isValuesOfUnit, c.action == kept, isBlocked[o.Reference()], !mgmt.Selects(o):
-			return nil, false
-		case !mgmt.Change.ComparesRevisions() && c.action != updated:
-			return nil, false
-		case c.mayEqualStored(), c.base == clusterBase && o.GroupKind() == manifest.Secret: // A dump may mask its values.
-			return nil, false
-		}
-		w := &changedWrapper{old: manifestsIn(c.old, set), new: manifestsIn(c.new, set)}
-		if len(w.old)+len(w.new) == 0 {
-			return nil, false
-		}
-		r.describeWrapper(w, c, mgmt)
-		return w, true
-	})
-}
-
-// everyChangedObject is changedObjects with the objects that define units, such as a ManifestWork with a ConfigMap.
-func everyChangedObject(mgmt management.Cluster, gaps []Gap) []*objectChange {
-	return changedObjects(mgmt, &relations{}, findUnitsWithoutOutput(gaps))
-}
-
-// blockedObjects has the objects of a management cluster that need an approval, by themselves or as units.
-func blockedObjects(entries []Change, folder string) map[model.Reference]bool {
-	isBlocked := map[model.Reference]bool{}
+	f := wrapperFinder{
+		set: set, reporter: objectReporter{digests: digests}, withoutOutput: findUnitsWithoutOutput(gaps),
+		blockedObjects: map[objectInFolder]bool{}, blockedUnits: target.UnitSet{},
+	}
 	for _, entry := range entries {
-		if entry.needed != nil && entry.needed.request.Object != nil && cmp.Or(entry.Target, folder) == folder {
-			isBlocked[entry.needed.request.Object.Reference()] = true
+		if entry.needed != nil && entry.needed.request.Object != nil {
+			f.blockedObjects[objectInFolder{entry.needed.request.Object.Reference(), entry.Target}] = true
+			f.blockedUnits[entry.unit] = true
 		}
 	}
-	return isBlocked
+
+	var wrappers []*changedWrapper
+	var alone []*objectChange
+	for _, evaluated := range mgmtResults {
+		for _, c := range f.changedObjects(evaluated.mgmt) {
+			if set.IsOfOtherManager(c.object().GroupKind()) {
+				alone = append(alone, c)
+			} else if w, found := f.asWrapper(c, evaluated.mgmt); found {
+				wrappers = append(wrappers, w)
+			}
+		}
+	}
+	files := lists.Filter(entries, func(entry Change) bool { return entry.Type == File })
+	changes := compareWrappedObjects(append(wrappers, wrappersAmongFiles(change, files, gaps, set)...))
+
+	// A chart that an ApplicationSet may install is also rendered by itself, which may show the same edit.
+	isReported := lists.Set(append(lists.Map(alone, (*objectChange).editKey), lists.Map(changes, wrappedChange.editKey)...))
+	ofAppSets := compareWrappedObjects(f.wrappersAmongAppSets(change))
+	return append(changes, lists.Filter(ofAppSets, func(c wrappedChange) bool { return !isReported[c.editKey()] })...)
+}
+
+// editKey is equal for the same edit of two objects, even if a chart gives them other names.
+func (c *objectChange) editKey() string {
+	parts := []string{c.object().Group(), c.object().Kind, strconv.Itoa(int(c.action))}
+	for _, f := range c.fields {
+		parts = append(parts, strings.Join(f.path, "."), manifest.Canonical(f.new))
+	}
+	return manifest.Hash(parts...)
+}
+
+type wrapperFinder struct {
+	set           kinds.Set
+	reporter      objectReporter
+	withoutOutput delivered.UnitsWithoutOutput
+	// blockedObjects and blockedUnits need an approval as a whole.
+	blockedObjects map[objectInFolder]bool
+	blockedUnits   target.UnitSet
+}
+
+// objectInFolder has the folder of a management cluster, if reports need one to tell objects apart.
+type objectInFolder struct {
+	model.Reference
+	folder string
+}
+
+// changedObjects lists the changes of one management cluster that may concern other managers. Unlike the function of
+// that name, it includes a ManifestWork or the like that is a unit.
+func (f wrapperFinder) changedObjects(mgmt management.Cluster) []*objectChange {
+	mayWrap := func(gk model.GroupKind) bool {
+		return kinds.RoleOf(gk) == kinds.Unrelated && (!manifest.DefinesUnit(gk) || manifest.IsWrapper(gk))
+	}
+	isWanted := func(gk model.GroupKind) bool { return f.set.IsOfOtherManager(gk) || mayWrap(gk) }
+	return changedObjectsOf(isWanted, mgmt, &relations{}, f.withoutOutput)
+}
+
+// asWrapper describes a changed object, if it embeds objects of other managers that can be compared.
+func (f wrapperFinder) asWrapper(c *objectChange, mgmt management.Cluster) (*changedWrapper, bool) {
+	o := c.object()
+	c.base = baseKindOf(mgmt, c)
+	isBlocked := f.blockedObjects[objectInFolder{o.Reference(), ""}] || f.blockedObjects[objectInFolder{o.Reference(), mgmt.Scope.Folder}]
+	switch {
+	case c.action == kept, isBlocked, !mgmt.Selects(o):
+		return nil, false
+	case !mgmt.Change.ComparesRevisions() && c.action != updated:
+		return nil, false
+	case c.mayEqualStored(), c.base == clusterBase && o.GroupKind() == manifest.Secret: // A dump may mask its values.
+		return nil, false
+	}
+	w := &changedWrapper{old: manifestsIn(c.old, f.set), new: manifestsIn(c.new, f.set)}
+	if len(w.old)+len(w.new) == 0 {
+		return nil, false
+	}
+	f.reporter.describeWrapper(w, c, mgmt)
+	return w, true
+}
+
+// wrappersAmongAppSets lists the changed charts of the ApplicationSets whose clusters git does not show. Each is
+// rendered with placeholders for the parameters of the generator.
+func (f wrapperFinder) wrappersAmongAppSets(change *pipeline.Change) (wrappers []*changedWrapper) {
+	mayHaveOthers := func(u *target.Unit) bool {
+		return u != nil && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return slices.Contains(gap.Listed, render.OtherManagersLink) })
+	}
+	for _, u := range change.Units.HeadAndBase() {
+		if u.Kind != manifest.ApplicationSet.Kind || !change.ComparesRevisions() || !mayHaveOthers(u) && !mayHaveOthers(u.OtherSide) {
+			continue
+		}
+		base, head := u.OtherSide, u
+		if slices.Contains(change.Units.Base, u) {
+			base, head = u, nil
+		}
+		isListedTwice, objectsStay := head == nil && u.InBothRevisions(), head == nil && u.WhyObjectsStay != ""
+		isIgnored := u.Excluded && !u.IsClaimedUnrelated()
+		if isListedTwice || objectsStay || isIgnored || !u.SelectedOnEitherSide() || f.blockedUnits[u] || base != nil && f.blockedUnits[base] {
+			continue
+		}
+		for _, edit := range apply.EditedSources(base, head) {
+			wrappers = append(wrappers, &changedWrapper{
+				id: u.Key(), title: "a chart of " + u.String(), peers: u.Environment, entry: Change{Target: u.Environment},
+				old: f.manifestsAmong(edit.Old), new: f.manifestsAmong(edit.New),
+				locate: func(embedded.Manifest, bool) model.Position { return u.Position() },
+			})
+		}
+	}
+	return wrappers
+}
+
+// manifestsAmong returns the objects that are other managers', and those that the rest embeds.
+func (f wrapperFinder) manifestsAmong(objects []render.SourceObject) []embedded.Manifest {
+	return lists.FlatMap(objects, func(o render.SourceObject) []embedded.Manifest {
+		if f.set.IsOfOtherManager(o.GroupKind()) {
+			return []embedded.Manifest{{Object: o.Object.Object}}
+		}
+		return embedded.InObject(f.set, o.Object.Object, nil)
+	})
 }
 
 // manifestsIn searches a wrapper, which may be nil. It skips the ConfigMaps and releases that a ManifestWork or the like
@@ -89,7 +171,7 @@ func manifestsIn(wrapper *model.Object, set kinds.Set) []embedded.Manifest {
 
 func (r objectReporter) describeWrapper(w *changedWrapper, c *objectChange, mgmt management.Cluster) {
 	o := c.object()
-	w.id = o.Kind + "/" + o.Namespace + "/" + o.Name
+	w.id = wrapperID(o)
 	w.title = Change{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}.Title()
 	w.entry = Change{Target: mgmt.Scope.CopyName(c.outcome), managementCluster: mgmt.Change.ClusterName(c.outcome.Whole())}
 	w.peers = manifest.Hash(w.entry.Target, o.Kind, o.Namespace)
@@ -144,8 +226,8 @@ func wrappersAmongFiles(change *pipeline.Change, entries []Change, gaps []Gap, s
 }
 
 // judgedThroughUnits returns a test for the manifests of a file that need no entry of their own: the output of a unit
-// which reads the file changes that kind too, or the user ignores the unit, or the object only moves to or from a
-// rendered file.
+// which reads the file changes that kind too, or the user ignores the unit, or the new file only saves a rendered
+// object.
 func judgedThroughUnits(change *pipeline.Change, name string, set kinds.Set) func(embedded.Manifest) bool {
 	isReader := func(u *target.Unit) bool {
 		return !u.NotApplied && (slices.Contains(u.InputFiles, name) || u.IsControllerManaged() && change.WithoutRevision(u.Position().File) == name)

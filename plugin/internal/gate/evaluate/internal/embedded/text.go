@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -41,14 +40,18 @@ func (f finder) inText(text string) []Manifest {
 		}
 	}
 
-	links := f.set.OtherManifestsIn(kinds.WithoutHCLAssignments(text))
-	if len(links) == 0 {
+	if len(f.linksIn(text)) == 0 {
 		return nil
 	}
-	if found := f.inBlocks(text); len(found) >= len(links) {
-		return found
+	found, rest := f.inBlocks(text)
+	for _, link := range lists.Distinct(f.linksIn(rest)) {
+		found = append(found, Manifest{Object: unparsedObject(link, text), Line: 1})
 	}
-	return lists.Map(lists.Distinct(links), func(link kinds.Link) Manifest { return Manifest{Object: unparsedObject(link, text), Line: 1} })
+	return found
+}
+
+func (f finder) linksIn(text string) []kinds.Link {
+	return f.set.OtherManifestsIn(kinds.WithoutHCLAssignments(text))
 }
 
 // parseCollections parses a text whose documents are maps or lists. It fails for a script, which may parse as one
@@ -85,8 +88,8 @@ var (
 	action = regexp.MustCompile(`\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}`)
 )
 
-// inBlocks cuts out the manifests of a template or script. It omits those that do not parse.
-func (f finder) inBlocks(text string) (found []Manifest) {
+// inBlocks cuts out the manifests of a template or script. The rest of the text has those that do not parse.
+func (f finder) inBlocks(text string) (found []Manifest, rest string) {
 	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
 	var usesVariables []bool
 	var outside []string
@@ -99,20 +102,20 @@ func (f finder) inBlocks(text string) (found []Manifest) {
 		indentation := len(match[1])
 		start, end := mappingAround(lines, i, indentation, searched)
 		block := withoutCode(lines[start:end], indentation)
-		documents, ok := parseCollections(block)
-		if ok && len(documents) == 1 {
-			if gk, isOther := f.set.OtherManifestKind(documents[0]); isOther {
-				found = append(found, Manifest{Object: newObject(documents[0].Node(), gk), Line: i + 1})
-				usesVariables = append(usesVariables, strings.Contains(block, "$"))
-			}
+		if o := f.parseManifest(block); o != nil {
+			found = append(found, Manifest{Object: o, Line: i + 1})
+			usesVariables = append(usesVariables, strings.Contains(block, "$"))
+			outside = append(outside, lines[searched:start]...)
+		} else {
+			outside = append(outside, lines[searched:end]...)
 		}
-		outside = append(outside, lines[searched:start]...)
 		searched, i = end, end-1
 	}
+	rest = strings.Join(append(outside, lines[searched:]...), "\n")
 
 	// Code anywhere in the text may decide a field, and so may any line of a script that sets a variable.
 	code := manifest.Hash(codeIn(lines)...)
-	codeAndScript := manifest.Hash(slices.Concat([]string{code}, outside, lines[searched:])...)
+	codeAndScript := manifest.Hash(code, rest)
 	for i := range found {
 		digest := code
 		if usesVariables[i] {
@@ -122,7 +125,20 @@ func (f finder) inBlocks(text string) (found []Manifest) {
 			manifest.SetAt(root, []string{"the code around it"}, manifest.StringNode(digest))
 		})
 	}
-	return found
+	return found, rest
+}
+
+// parseManifest returns nil unless a text is one manifest of another manager.
+func (f finder) parseManifest(text string) *model.Object {
+	documents, ok := parseCollections(text)
+	if !ok || len(documents) != 1 {
+		return nil
+	}
+	gk, isOther := f.set.OtherManifestKind(documents[0])
+	if !isOther {
+		return nil
+	}
+	return newObject(documents[0].Node(), gk)
 }
 
 // mayBeOtherAPI reports whether a line with an apiVersion names another manager's API, or computes it.
@@ -137,7 +153,8 @@ func mappingAround(lines []string, i, indentation, first int) (start, end int) {
 	belongs := func(line string) bool {
 		content := strings.TrimLeft(line, " ")
 		depth := len(line) - len(content)
-		return hasNoData(line) || depth > indentation || depth == indentation && keyOrItem.MatchString(content)
+		startsWithAction := strings.HasPrefix(content, "{{") || strings.HasPrefix(content, "{%")
+		return hasNoData(line) || startsWithAction || depth > indentation || depth == indentation && keyOrItem.MatchString(content)
 	}
 	startsItem := func(line string) bool {
 		return len(line) > indentation && strings.Trim(line[:indentation], " ") == "-" && line[indentation] != ' '

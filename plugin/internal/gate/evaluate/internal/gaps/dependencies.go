@@ -8,6 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -20,7 +22,7 @@ import (
 func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
 		if link == render.OtherManagersLink {
-			if f.mayChangeObjectsOf(u) {
+			if f.hidesEditOfOtherManagers(u) {
 				return true
 			}
 			continue
@@ -35,10 +37,15 @@ func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) boo
 	return len(f.poolNamespacesAssumedDeleted(u, contents)) > 0
 }
 
-// mayChangeObjectsOf reports whether the base shows that the objects of u exist already. A cluster or a dump has no
-// units, so there every gap looks changed.
-func (f *finder) mayChangeObjectsOf(u *target.Unit) bool {
-	if f.change.Live || !f.change.HasBase() || f.change.BaseIsPlain() {
+// hidesEditOfOtherManagers reports whether a changed gap of u may hide an edit of other node managers' objects that
+// exist already, and that nothing else compares.
+func (f *finder) hidesEditOfOtherManagers(u *target.Unit) bool {
+	switch {
+	case f.change.Live, !f.change.HasBase(), f.change.BaseIsPlain(): // Without old units, every gap looks changed.
+		return false
+	case u.Kind == manifest.ApplicationSet.Kind: // Its possible sources are rendered and compared.
+		return false
+	case u.Kind == string(discover.Chart) && !u.Rendered(): // Its templates and values files are compared.
 		return false
 	}
 	return u.InBothRevisions() || slices.Contains(f.change.Units.Base, u)

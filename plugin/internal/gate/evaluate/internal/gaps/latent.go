@@ -115,7 +115,7 @@ func readByAnotherUnit(units []*target.Unit, u *target.Unit, file string) bool {
 // renderedByAnother reports whether another values file of the same chart renders the template.
 func renderedByAnother(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
 	for _, other := range units {
-		rendersChart := other.File == u.File && other.Rendered()
+		rendersChart := other.File == u.File && other.Rendered() && !other.HasOnlyOtherManagers()
 		if rendersChart && !other.HasEqualGap(gap) {
 			return true
 		}

@@ -29,7 +29,7 @@ func (f *finder) whyNotUnrelated(g Gap) string {
 	if f.removesGitOpsToolOfPools(g) {
 		return "it installs the Flux or Argo CD that applies pools, and pruning that tool's CRDs can delete the pools"
 	}
-	if g.LeavesOutputUsable() && slices.Contains(g.Listed, render.OtherManagersLink) && f.mayChangeObjectsOf(g.Unit) && g.Unit.ReachesOtherManager() {
+	if g.LeavesOutputUsable() && slices.Contains(g.Listed, render.OtherManagersLink) && f.hidesEditOfOtherManagers(g.Unit) && g.Unit.ReachesOtherManager() {
 		return mayChangeOtherManagers
 	}
 	for _, link := range g.Unit.ObjectsAtStake(g.Gap) {
