@@ -43,7 +43,7 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := new(render.Graph).NewRecipe(discover.Candidate{})
+			r := (&render.Graph{Renderer: new(render.Renderer)}).NewRecipe(discover.Candidate{})
 			r.Content, r.Remote = tc.content, tc.remote
 			r.AddStep(func(out *render.Output) {
 				*out = render.Output{Objects: outputOf(t, tc.objects).Objects, Gaps: tc.gaps, Unbounded: tc.unbounded}

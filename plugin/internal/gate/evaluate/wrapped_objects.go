@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -188,7 +189,7 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 	entry.needed = &neededApproval{coveredBy: w.coveredBy, request: approvalRequest{
 		Kind: entry.Kind, Namespace: entry.Namespace, Name: entry.Name, Wrapper: w.id, Target: entry.Target,
 		Object: entry.object, Position: entry.Position, ManagementCluster: entry.managementCluster,
-		Message: entry.Title() + ": " + entry.Reason, Note: entry.Reason, OrReview: true,
+		Message: strings.TrimSuffix(entry.Title(), "/") + ": " + entry.Reason, Note: entry.Reason, OrReview: true,
 		Digest: manifest.Hash(lists.Map(parts, options.Approvals.mask)...),
 	}}
 	if len(changes) == 1 && changes[0].new != nil {

@@ -103,6 +103,8 @@ func (f wrapperFinder) asWrapper(c *objectChange, mgmt management.Cluster) (*cha
 	switch {
 	case c.action == kept, isBlocked, !mgmt.Selects(o):
 		return nil, false
+	case c.old != nil && kinds.IsNodeConfig(c.old), kinds.IsNodeConfig(o): // The NodePools that use it show the effect.
+		return nil, false
 	case !mgmt.Change.ComparesRevisions() && c.action != updated:
 		return nil, false
 	case c.mayEqualStored(), c.base == clusterBase && o.GroupKind() == manifest.Secret: // A dump may mask its values.
