@@ -10,6 +10,8 @@ import (
 // rendered, so that nothing is known about its pools, or another change that no rule evaluated.
 type Unit struct {
 	Kind, Namespace, Name, Target string
+	// Wrapper is "Kind/namespace/name" of the object that embeds this one, or the path of its file. It is usually empty.
+	Wrapper string
 	// Message names the unit and says why it was not rendered; How says what to do.
 	Message, How string
 	// OrReview adds to How the advice to review and approve the change. How may then be empty.
@@ -32,7 +34,7 @@ func (u Unit) finding() model.Finding {
 	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: advice.Fix()}
 	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
-		f.Object = u.Object.Ref()
+		f.Object, f.Subject = u.Object.Ref(), u.Wrapper
 		f.Folder, f.ManagementCluster = u.Folder, u.ManagementCluster
 	} else {
 		f.Subject = u.Kind + "/" + u.Name

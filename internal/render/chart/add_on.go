@@ -31,7 +31,8 @@ type addOn struct {
 
 // findAddOn reports whether a release is an add-on. otherValues are texts that may supply values too.
 func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, otherValues []string) (addOn, bool) {
-	text := scanAddOn(r.Graph, c, append(visibleTexts(rel, options), otherValues...))
+	texts := append(visibleTexts(rel, options), otherValues...)
+	text := scanAddOn(r.Graph, c, texts)
 	if !text.hasWorkloads || text.mayAffectMachines() {
 		return addOn{}, false
 	}
@@ -49,6 +50,9 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 	listed := objectsOfAddOn(text, objects, hidden, rel.PostRenderers)
 	if slices.Contains(listed, computedNamespace) {
 		listed = append(listed, readableNamespaces(c, options, otherValues)...)
+	}
+	if hasOtherManifests(r.Graph, c, texts) {
+		listed = append(listed, render.OtherManagersLink)
 	}
 	assumption := ""
 	if rel.hasUnreadableSource() && (text.emitsValuesAsDocuments || text.computesType) {

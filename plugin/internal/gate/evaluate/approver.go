@@ -91,6 +91,7 @@ func (a approver) Unit(request approvalRequest) gate.Approval {
 		a.matcher.Unit,
 		a.approvalOfCoveringUnits,
 		a.approvalOfGeneratingSets,
+		a.approvalOfChart,
 		forRequest(a.repairApproval),
 		a.formerUnitApproval,
 	)
@@ -108,6 +109,15 @@ func (a approver) approvalOfCoveringUnits(request approvalRequest) gate.Approval
 
 func (a approver) approvalOfGeneratingSets(request approvalRequest) gate.Approval {
 	return approvalOfAll(a.gate.generatingSets(a.gate.neededByRequest[request].coveredBy), a.matcher.Unit)
+}
+
+func (a approver) approvalOfChart(request approvalRequest) gate.Approval {
+	for _, ofChart := range a.gate.neededByRequest[request].chartApprovals {
+		if answer := a.matcher.Unit(ofChart); isApprovedNowOrLater(answer) {
+			return answer
+		}
+	}
+	return gate.Approval{}
 }
 
 type (
@@ -135,7 +145,7 @@ func (a approver) forPool(lookUp objectLookup) poolLookup {
 // forRequest applies a lookup to the object of a request, unless the request is for a unit or a file.
 func forRequest(lookUp objectLookup) func(approvalRequest) gate.Approval {
 	return func(request approvalRequest) gate.Approval {
-		if request.Object == nil || manifest.IsUnit(request.Object) {
+		if request.Object == nil || request.Wrapper != "" || manifest.IsUnit(request.Object) {
 			return gate.Approval{}
 		}
 		return lookUp(request.Target, request.Object.Reference())

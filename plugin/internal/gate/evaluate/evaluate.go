@@ -72,7 +72,9 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
+	changes := slices.Concat(objects, skipped, units, files, wrappers)
+	wrapped := findWrappedChanges(change, mgmtResults, changes, unrendered, digests, options.MachineKinds) // such as a MachineConfig in a Policy
+	changes = sortChanges(withWrappedObjects(changes, accountForWrappedObjects(wrapped, options)))
 	requests := indexRequests(changes)
 	mgmtResults = lists.Map(mgmtResults, func(evaluated mgmtResult) mgmtResult { return withPossibleRollouts(evaluated, requests) })
 	if options.Limits.MaxMachines != nil {

@@ -7,6 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -18,6 +21,12 @@ import (
 // which an empty field matches anything. Its method Names reports whether it matches an object.
 func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
+		if link == render.OtherManagersLink {
+			if f.hidesEditOfOtherManagers(u) {
+				return true
+			}
+			continue
+		}
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
 		}
@@ -26,6 +35,20 @@ func (f *finder) mayContainDependency(u *target.Unit, contents []kinds.Link) boo
 		}
 	}
 	return len(f.poolNamespacesAssumedDeleted(u, contents)) > 0
+}
+
+// hidesEditOfOtherManagers reports whether a changed gap of u may hide an edit of other node managers' objects that
+// exist already, and that nothing else compares.
+func (f *finder) hidesEditOfOtherManagers(u *target.Unit) bool {
+	switch {
+	case f.change.Live, !f.change.HasBase(), f.change.BaseIsPlain(): // Without old units, every gap looks changed.
+		return false
+	case u.Kind == manifest.ApplicationSet.Kind: // Its possible sources are rendered and compared.
+		return false
+	case u.Kind == string(discover.Chart) && !u.Rendered(): // Its templates and values files are compared.
+		return false
+	}
+	return u.InBothRevisions() || slices.Contains(f.change.Units.Base, u)
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.
