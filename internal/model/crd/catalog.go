@@ -33,9 +33,8 @@ type Schema struct {
 	validate func(o, old *model.Object) []Violation
 	// fullSchema is the CRD's whole schema. It is nil for the built-in table, which does not list every field.
 	fullSchema *structural.Structural
-	// encodesOnlyIfDefaulted is true if the CRD is from a release whose webhooks leave an object as it is written,
-	// unless they set a default. The built-in table stands for all releases.
-	encodesOnlyIfDefaulted bool
+	// encoding is that of the release which the CRD is from.
+	encoding webhookEncoding
 }
 
 // Catalog finds schemas and compiles each on first use. It is not safe for concurrent use.

@@ -76,7 +76,7 @@ func compileVersion(source *model.Object, version model.Value) (*Schema, error) 
 	const isResourceRoot = true
 	d.celValidator = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, isResourceRoot, celconfig.PerCallLimit) })
 	spec := &structural.Structural{Properties: map[string]structural.Structural{"spec": d.schema.Properties["spec"]}}
-	return &Schema{defaults: onlyDefaults(spec), validate: d.check, fullSchema: d.schema, encodesOnlyIfDefaulted: !predatesV1Beta2(source)}, nil
+	return &Schema{defaults: onlyDefaults(spec), validate: d.check, fullSchema: d.schema, encoding: encodingOf(source)}, nil
 }
 
 func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {

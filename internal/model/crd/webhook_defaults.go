@@ -46,16 +46,33 @@ func HasMutatingWebhook(gk model.GroupKind) bool {
 
 // mayBeRepairedByWebhook reports whether a mutating webhook can make the field valid. old is nil for a creation.
 func (s *Schema) mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
-	// A stored object has its defaults already, so the webhook does not encode an update.
-	isEncoded := old == nil && HasMutatingWebhook(o.GroupKind()) && !(s.encodesOnlyIfDefaulted && isDefaultedControlPlane(o))
-	return isDefaultedByWebhook(o, path) || isEncoded && (isRepairedByEncoding(o, path) || isInReplacedMapping(o, path))
+	return isDefaultedByWebhook(o, path) || s.isEncodedByWebhook(o, old) && (isRepairedByEncoding(o, path) || isInReplacedMapping(o, path))
 }
 
-// predatesV1Beta2 reports whether a CRD is that of Cluster API v1.10 or earlier. The webhooks of those releases
-// encode every object.
-func predatesV1Beta2(crd *model.Object) bool {
+// webhookEncoding says when the mutating webhooks of a release encode an object from its Go type.
+type webhookEncoding int
+
+const (
+	encodingOfAnyRelease webhookEncoding = iota // the built-in table, which stands for all releases
+	encodesIfDefaulted                          // since v1.11: only if the webhook sets a default
+	encodesAlways                               // up to v1.10: every creation and update, also of kubeadm's templates
+)
+
+func (s *Schema) isEncodedByWebhook(o, old *model.Object) bool {
+	if s.encoding == encodesAlways {
+		return HasMutatingWebhook(o.GroupKind()) || strings.HasPrefix(o.Kind, "Kubeadm")
+	}
+	// A stored object has its defaults already, so the webhook does not encode an update.
+	return old == nil && HasMutatingWebhook(o.GroupKind()) && (s.encoding == encodingOfAnyRelease || !isDefaultedControlPlane(o))
+}
+
+// encodingOf tells Cluster API v1.10 and earlier from later releases by the API versions of a CRD.
+func encodingOf(crd *model.Object) webhookEncoding {
 	names := lists.Map(crd.Find("spec", "versions").Items(), func(v model.Value) string { return v.Find("name").Text() })
-	return slices.Contains(names, "v1alpha4") && !slices.Contains(names, "v1beta2")
+	if slices.Contains(names, "v1alpha4") && !slices.Contains(names, "v1beta2") {
+		return encodesAlways
+	}
+	return encodesIfDefaulted
 }
 
 // isDefaultedControlPlane reports whether o is a KubeadmControlPlane of v1beta1 in which the webhook has no default
