@@ -25,6 +25,8 @@ type Revisions struct {
 	Current *config.Loaded
 	// FromConfigFlag is true if --config names the settings file.
 	FromConfigFlag bool
+	// Inputs are the paths whose revisions are compared. Without any, the working directory stands for them.
+	Inputs []string
 	// Log receives warnings.
 	Log io.Writer
 
@@ -67,6 +69,8 @@ func (r *Revisions) committedAt(ctx context.Context, ref string) (committed comm
 		return committedSettings{}, false, nil
 	case ref == r.cachedRef:
 		return r.cached, true, nil
+	case r.FromConfigFlag && !r.isBesideInputs():
+		return committedSettings{}, false, nil
 	case r.FromConfigFlag:
 		data, err := source.ReadFile(ctx, ref, r.Current.File)
 		if err != nil { // A file that the revision lacks, such as a download, comes from the CI job.
@@ -84,6 +88,17 @@ func (r *Revisions) committedAt(ctx context.Context, ref string) (committed comm
 	r.cachedRef = ref
 	r.cached = committed
 	return committed, true, nil
+}
+
+// isBesideInputs reports whether the settings file is in the repository of an input. Another repository, such as a
+// submodule of shared settings, may have a branch "main" too, but that is not the base of the change.
+func (r *Revisions) isBesideInputs() bool {
+	own, _ := workdir.RepositoryOf(filepath.Dir(r.Current.File))
+	hasSettings := func(input string) bool {
+		root, found := workdir.RepositoryOf(input)
+		return found && root == own
+	}
+	return slices.ContainsFunc(r.Inputs, hasSettings) || len(r.Inputs) == 0 && hasSettings(".")
 }
 
 // CheckAddedValues returns an error about the first invalid value of the current settings that the

@@ -104,3 +104,13 @@ func nearestSettingsFile(input string) string {
 func (sh *Shared) SettingsRevisions() *settings.Revisions {
 	return &settings.Revisions{Current: sh.Loaded, FromConfigFlag: sh.settingsFile != "", Log: sh.ErrOut}
 }
+
+// SettingsRevisions is that of Shared for a command that can compare its input with a revision.
+func (o *InputOptions) SettingsRevisions() *settings.Revisions {
+	revisions := o.Shared.SettingsRevisions()
+	revisions.Inputs = o.Filenames
+	if o.Kustomize != "" {
+		revisions.Inputs = []string{o.Kustomize}
+	}
+	return revisions
+}
