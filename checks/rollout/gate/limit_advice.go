@@ -84,7 +84,8 @@ func (in *Input) sizeAdvice() string {
 	limit, worstCase := *in.MaxMachines, in.worstCaseCount()
 	if worstCase.machines <= limit {
 		uncounted := lists.Filter(pools, func(r rollout.Rollout) bool { return r.Machines == nil && r.Most == 0 })
-		return "set replicas or the autoscaler's maximum on " + poolNames(uncounted)
+		return "set replicas or the autoscaler's maximum on " + poolNames(uncounted) +
+			"; if that value is encrypted, suppress " + TooManyID + " for the pool in a pull request of its own"
 	}
 
 	largest := slices.MaxFunc(pools, func(a, b rollout.Rollout) int { return machinesAtMost(a) - machinesAtMost(b) })
