@@ -30,6 +30,33 @@ func TestPreflightGatesAScaleToZero(t *testing.T) {
 	}
 }
 
+func TestOnlyTheSyncThatTurnsOnTheAutoscalerWarnsOfReplicas(t *testing.T) {
+	const warning = "turns on the autoscaler"
+	autoscaled := strings.Replace(hookPool, "{name: web, namespace: prod}", `
+  name: api
+  namespace: prod
+  annotations:
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "1"
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "9"`, 1)
+
+	for _, tool := range []string{"flux", "argocd"} {
+		t.Run(tool, func(t *testing.T) {
+			run := func(stored string) program.Result {
+				scene := newHookScene(t, hookPool, autoscaled)
+				scene.cluster.Add(t, stored)
+				return scene.run(t, tool, "pools", "--require-approval")
+			}
+			first := run(strings.Replace(hookPool, "{name: web,", "{name: api,", 1))
+			assert.Zero(t, first.Code, first)
+			assert.Contains(t, first.Stdout, warning)
+
+			unchanged := run(autoscaled)
+			assert.Zero(t, unchanged.Code, unchanged)
+			assert.NotContains(t, unchanged.Stdout, "rollout/scale-down")
+		})
+	}
+}
+
 // The Job cannot tell whether these objects are new, so it would block every sync.
 func TestObjectsThatAJobDoesNotReadBlockNoSync(t *testing.T) {
 	for name, manifest := range map[string]string{
