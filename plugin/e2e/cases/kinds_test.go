@@ -303,6 +303,17 @@ func TestEditsInsideWrappers(t *testing.T) {
 	role := "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a}\nrules: [{apiGroups: [karpenter.sh], resources: [nodepools], verbs: [get]}]\n"
 	status := inPolicy("apiVersion: machineconfiguration.openshift.io/v1\nkind: MachineConfigPool\nmetadata: {name: worker}\nstatus: {machineCount: 3}\n")
 	computedAPI := edit(config, "machineconfiguration.openshift.io/v1", "{{ api }}")
+	withAction := func(action, policy string) string {
+		return edit(policy, "spec:\n  policy-", "spec:\n  "+action+"\n  policy-")
+	}
+	informing, enforcing := withAction("remediationAction: inform", policy), withAction("remediationAction: enforce", policy)
+	onlyName, _, _ := strings.Cut(config, "spec:")
+	prohibition := edit(inPolicy(onlyName), "musthave", "MustNotHave")
+	raw := "apiVersion: policy.open-cluster-management.io/v1\nkind: ConfigurationPolicy\nmetadata: {name: a}\nspec:\n  object-templates-raw: |\n" +
+		"    - complianceType: musthave\n      objectDefinition:" + indented(edit(config, "IMAGE", "'{{hub .ManagedClusterName hub}}'"), 8)
+	validation := "apiVersion: kyverno.io/v1\nkind: ClusterPolicy\nmetadata: {name: a}\nspec:\n  rules:\n  - validate:\n      pattern:" + indented(config, 8)
+	script := "# Install.\ntag=v1\nimage=os:$tag\nhelm upgrade web --version 1.0\nkubectl apply -f - <<EOF\n" + edit(config, "IMAGE", "${image}") + "EOF\n"
+	lastComment := "cat <<EOF\n" + config + "  file: |\n    #!/bin/sh\nEOF\n"
 	controlPlaneSet := "apiVersion: machine.openshift.io/v1\nkind: ControlPlaneMachineSet\nmetadata: {name: cluster}\nspec: {state: Active}\n"
 
 	for name, c := range map[string]struct {
@@ -331,6 +342,20 @@ func TestEditsInsideWrappers(t *testing.T) {
 		"a computed apiVersion":            {fileSet{"a.j2": computedAPI}, fileSet{"a.j2": edit(computedAPI, "IMAGE", "other")}, 1},
 		"the second of two heredocs":       {fileSet{"a.sh": heredocs}, fileSet{"a.sh": edit(heredocs, "osImageURL", "kernelType")}, 1},
 		"an object of Terraform":           {fileSet{"a.tf": hcl}, fileSet{"a.tf": edit(hcl, "small", "big")}, 1},
+		"the policy starts to enforce":     {fileSet{"a.yaml": informing}, fileSet{"a.yaml": enforcing}, 1},
+		"the policy stops enforcing":       {fileSet{"a.yaml": enforcing}, fileSet{"a.yaml": informing}, 0},
+		"the policy is enabled":            {fileSet{"a.yaml": withAction("disabled: true", policy)}, fileSet{"a.yaml": policy}, 1},
+		"a new policy forbids a name":      {nil, fileSet{"a.yaml": prohibition}, 1},
+		"a new policy reports a name":      {nil, fileSet{"a.yaml": withAction("remediationAction: inform", prohibition)}, 0},
+		"a raw policy forbids the object":  {fileSet{"a.yaml": raw}, fileSet{"a.yaml": edit(raw, "musthave", "mustnothave")}, 1},
+		"a pattern of Kyverno":             {fileSet{"a.yaml": validation}, fileSet{"a.yaml": edit(validation, "IMAGE", "other")}, 0},
+		"an example":                       {fileSet{"examples/a.j2": guarded}, fileSet{"examples/a.j2": edit(guarded, "IMAGE", "other")}, 0},
+		"a test":                           {fileSet{"a_test.go": heredocs}, fileSet{"a_test.go": edit(heredocs, "osImageURL", "kernelType")}, 0},
+		"a comment of Jinja":               {fileSet{"a.j2": guarded}, fileSet{"a.j2": "{# Nodes. #}\n" + guarded}, 0},
+		"a script beside its variables":    {fileSet{"a.sh": script}, fileSet{"a.sh": edit(script, "Install", "Set up", "1.0", "1.1")}, 0},
+		"a variable behind a variable":     {fileSet{"a.sh": script}, fileSet{"a.sh": edit(script, "tag=v1", "tag=v2")}, 1},
+		"a last line like a comment":       {fileSet{"a.sh": lastComment}, fileSet{"a.sh": edit(lastComment, "/sh", "/bash")}, 1},
+		"a hidden manifest gets rendered":  {fileSet{".hub/a.yaml": karpenter}, fileSet{"hub/a.yaml": karpenter}, 0},
 		"a wrapper that also has a pool": {
 			fileSet{"a.yaml": inConfigMap("a", config+"---\n"+wrappedNodePool)},
 			fileSet{"a.yaml": inConfigMap("a", edit(config, "IMAGE", "other")+"---\n"+wrappedNodePool)}, 1,
@@ -355,6 +380,17 @@ func TestTwoPoliciesWithTheSameObjectAreApprovedApart(t *testing.T) {
 		require.NoError(t, err)
 		assert.Len(t, runGate(t, dir, "--require-approval").errors(), 1-i, "%s%s", approved.Stdout, approved.Stderr)
 	}
+}
+
+func TestTheApprovalOfAPolicyThatInformsDoesNotCoverEnforcing(t *testing.T) {
+	files := fileSet{"a.yaml": edit(inPolicy(machineConfig.manifest), "severity: NOTE", "remediationAction: NOTE")}
+	dir := commitAndEdit(t, filledIn(files, "NOTE", "inform"), filledIn(files, "NOTE", "inform", "IMAGE", "second"))
+	approved, err := pool.run(request{dir, []string{"approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed"}, nil})
+	require.NoError(t, err)
+	require.Empty(t, runGate(t, dir, "--require-approval").errors(), "%s%s", approved.Stdout, approved.Stderr)
+
+	overwrite(t, dir, filledIn(files, "NOTE", "enforce", "IMAGE", "second"))
+	assert.Len(t, runGate(t, dir, "--require-approval").errors(), 1)
 }
 
 func TestOnlyABaseFileThatHasTheWrapperBlocksIt(t *testing.T) {

@@ -22,6 +22,7 @@ import (
 var unshippedKinds = []fakekube.Kind{
 	{Group: "work.open-cluster-management.io", Version: "v1", Resource: "manifestworks", Kind: "ManifestWork"},
 	{Group: "platform.example.com", Version: "v1", Resource: "workergroups", Kind: "WorkerGroup"},
+	{Group: "policy.open-cluster-management.io", Version: "v1", Resource: "configurationpolicies", Kind: "ConfigurationPolicy"},
 }
 
 func storeUnshipped(t *testing.T, cluster *fakekube.Server, stored string, mayRead bool) {
@@ -155,5 +156,34 @@ func TestAJobGetsTheMachineKinds(t *testing.T) {
 			assert.Equal(t, c.code, got.Code, got)
 			assert.Contains(t, got.Stdout, c.says)
 		})
+	}
+}
+
+// The Job would otherwise stop every sync of an Advanced Cluster Management hub.
+func TestAJobBlocksNoWrapperOfAnotherManager(t *testing.T) {
+	const (
+		config = "{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, metadata: {name: a}, spec: {osImageURL: os-a}}"
+		group  = "{apiVersion: platform.example.com/v1, kind: WorkerGroup, metadata: {name: a}, spec: {image: os-a}}"
+		policy = "{apiVersion: policy.open-cluster-management.io/v1, kind: ConfigurationPolicy, metadata: {name: a, namespace: prod}, " +
+			"spec: {remediationAction: enforce, object-templates: [{complianceType: musthave, objectDefinition: %s}]}}\n"
+		work      = "{apiVersion: work.open-cluster-management.io/v1, kind: ManifestWork, metadata: {name: a, namespace: prod}, spec: {workload: {manifests: [%s]}}}\n"
+		configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: prod}, data: {a.yaml: %q}}\n"
+	)
+	for kind, inner := range map[string]string{"MachineConfig": config, "WorkerGroup": group} {
+		for name, wrapper := range map[string]string{"policy": policy, "ManifestWork": work, "ConfigMap": configMap} {
+			stored := fmt.Sprintf(wrapper, inner)
+			for edit, next := range map[string]string{"unchanged": stored, "edited": strings.Replace(stored, "os-a", "os-b", 1)} {
+				t.Run(kind+" in a "+name+", "+edit, func(t *testing.T) {
+					for _, mayRead := range []bool{false, true} {
+						scene := newHookScene(t, hookPool, next)
+						storeUnshipped(t, scene.cluster, stored, mayRead)
+						for _, tool := range []string{"flux", "argocd"} {
+							got := scene.run(t, tool, "pools", "--require-approval", "--machine-kinds=WorkerGroup.platform.example.com")
+							assert.Zero(t, got.Code, "%s, readable %t: %v", tool, mayRead, got)
+						}
+					}
+				})
+			}
+		}
 	}
 }

@@ -50,6 +50,8 @@ type wrappedChange struct {
 	*objectChange
 	wrapper  *changedWrapper
 	position model.Position
+	// isDormant is true if the Policy around the new version does not enforce it.
+	isDormant bool
 }
 
 // accountForWrappedObjects returns an entry for each object that changes inside the wrappers.
@@ -80,6 +82,7 @@ func compareWrappedObjects(wrappers []*changedWrapper) []wrappedChange {
 	type key struct {
 		peers string
 		model.Reference
+		content string
 	}
 	type unpaired struct {
 		embedded.Manifest
@@ -96,23 +99,33 @@ func compareWrappedObjects(wrappers []*changedWrapper) []wrappedChange {
 		added = append(added, lists.Map(onlyNew, func(m embedded.Manifest) unpaired { return unpaired{m, w} })...)
 	}
 
-	candidates, hasMoved := map[key][]unpaired{}, map[*model.Object]bool{}
-	for _, m := range removed {
-		k := key{m.wrapper.peers, m.Reference()}
-		candidates[k] = append(candidates[k], m)
+	// Equal objects are paired first, since many Policies may have an object of the same name.
+	isPaired := map[*model.Object]bool{}
+	byContent := func(m unpaired) key { return key{m.wrapper.peers, m.Reference(), manifest.Canonical(m.Value)} }
+	byName := func(m unpaired) key { return key{m.wrapper.peers, m.Reference(), ""} }
+	for _, keyOf := range []func(unpaired) key{byContent, byName} {
+		candidates := map[key][]embedded.Manifest{}
+		for _, m := range removed {
+			if k := keyOf(m); !isPaired[m.Object] {
+				candidates[k] = append(candidates[k], m.Manifest)
+			}
+		}
+		for _, m := range added {
+			if k := keyOf(m); !isPaired[m.Object] && len(candidates[k]) > 0 {
+				old := candidates[k][0]
+				candidates[k], isPaired[old.Object], isPaired[m.Object] = candidates[k][1:], true, true
+				out = append(out, m.wrapper.compare(old, m.Manifest)...)
+			}
+		}
 	}
 	for _, m := range added {
-		var old embedded.Manifest
-		if k := (key{m.wrapper.peers, m.Reference()}); len(candidates[k]) > 0 {
-			i := max(0, slices.IndexFunc(candidates[k], func(other unpaired) bool { return manifest.Equal(other.Object, m.Object) }))
-			old = candidates[k][i].Manifest
-			candidates[k], hasMoved[old.Object] = slices.Delete(candidates[k], i, i+1), true
+		if !isPaired[m.Object] {
+			out = append(out, m.wrapper.compare(embedded.Manifest{}, m.Manifest)...)
 		}
-		out = append(out, m.wrapper.compare(old, m.Manifest)...)
 	}
 	for _, m := range removed {
-		if !hasMoved[m.Object] && !m.IsForbidden {
-			out = append(out, wrappedChange{&objectChange{action: deleted, old: m.Object}, m.wrapper, m.wrapper.locate(m.Manifest, true)})
+		if !isPaired[m.Object] && !m.IsForbidden {
+			out = append(out, wrappedChange{objectChange: &objectChange{action: deleted, old: m.Object}, wrapper: m.wrapper, position: m.wrapper.locate(m.Manifest, true)})
 		}
 	}
 	return out
@@ -143,13 +156,15 @@ func (w *changedWrapper) compare(old, changed embedded.Manifest) []wrappedChange
 		c = &objectChange{action: deleted, old: changed.Object}
 	case old.IsForbidden && !changed.IsForbidden:
 		c = compareObjects(nil, changed.Object, "")
+	case old.IsDormant && !changed.IsDormant:
+		c = compareObjects(old.Object, changed.Object, "its Policy starts to enforce it")
 	default:
 		c = compareObjects(old.Object, changed.Object, w.hiddenChange)
 	}
 	if c == nil {
 		return nil
 	}
-	return []wrappedChange{{c, w, w.locate(changed, false)}}
+	return []wrappedChange{{c, w, w.locate(changed, false), changed.IsDormant}}
 }
 
 // shown returns the object as the report names it.
@@ -200,10 +215,14 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 
 // content is what an approval of the change covers.
 func (c wrappedChange) content() string {
-	if c.action == deleted {
-		return "removed " + c.old.Name
+	mode := ""
+	if c.isDormant { // Enforcing the Policy needs another approval.
+		mode = "dormant "
 	}
-	return manifest.Canonical(c.new.Value, "status")
+	if c.action == deleted {
+		return mode + "removed " + c.old.Name
+	}
+	return mode + manifest.Canonical(c.new.Value, "status")
 }
 
 // classifyByKind sets the role of an object, and its relation to machines if its kind says that it makes some.

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -202,6 +204,8 @@ func wrappersAmongFiles(change *pipeline.Change, entries []Change, gaps []Gap, s
 		switch {
 		case entry.Disposition == Unaccounted, file.Ignored(), file.IsDocumentation(), file.IsChartTest():
 			return nil, false
+		case chart.IsExample(name), strings.Contains(path.Base(name), "_test."):
+			return nil, false
 		case !change.ComparesRevisions() && !isEdited:
 			return nil, false
 		case use.inherits(Evaluated) && !file.IsChartData(): // Its objects are compared.
@@ -228,8 +232,8 @@ func wrappersAmongFiles(change *pipeline.Change, entries []Change, gaps []Gap, s
 }
 
 // judgedThroughUnits returns a test for the manifests of a file that need no entry of their own: the output of a unit
-// which reads the file changes that kind too, or the user ignores the unit, or the new file only saves a rendered
-// object.
+// which reads the file changes that kind too, or the user ignores the unit, or a new or removed file is only a
+// copy of a rendered object.
 func judgedThroughUnits(change *pipeline.Change, name string, set kinds.Set) func(embedded.Manifest) bool {
 	isReader := func(u *target.Unit) bool {
 		return !u.NotApplied && (slices.Contains(u.InputFiles, name) || u.IsControllerManaged() && change.WithoutRevision(u.Position().File) == name)
@@ -253,7 +257,12 @@ func judgedThroughUnits(change *pipeline.Change, name string, set kinds.Set) fun
 	}
 	file := change.Files[name]
 	return func(m embedded.Manifest) bool {
-		return isShown[m.GroupKind()] || !file.InBase() && existsUnchangedInBase(change, m.Object)
+		isRendered := func(s *pipeline.Scope) bool {
+			rendered := s.Desired.Find(m.Reference())
+			return rendered != nil && len(changedFields(m.Object, rendered)) == 0
+		}
+		return isShown[m.GroupKind()] || !file.InBase() && existsUnchangedInBase(change, m.Object) ||
+			!file.InHead() && slices.ContainsFunc(change.Scopes, isRendered)
 	}
 }
 

@@ -5,11 +5,14 @@ package embedded
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -22,6 +25,8 @@ type Manifest struct {
 	Line int
 	// IsForbidden is true if a Policy deletes the object, with `complianceType: mustnothave`.
 	IsForbidden bool
+	// IsDormant is true if a Policy does not act on the object, because it is disabled or only informs.
+	IsDormant bool
 }
 
 // InObject lists the manifests inside an object, except for those in the skipped fields.
@@ -40,10 +45,17 @@ type finder struct {
 	skipped []model.Value
 	// depth counts the texts around the current value.
 	depth int
+	// remediation is the remediationAction of the outermost policy that sets one, which overrides the others.
+	remediation string
+	isDormant   bool
 }
 
 // inFields searches an object. Its metadata may have a copy of an earlier version.
 func (f finder) inFields(object model.Value) (found []Manifest) {
+	if model.GroupOf(object.Find("apiVersion").Text()) == wellknown.OCMPolicyGroup {
+		f.remediation = cmp.Or(f.remediation, object.Find("spec", "remediationAction").Text())
+		f.isDormant = f.isDormant || poolspec.IsTrue(object.Find("spec", "disabled")) || strings.HasPrefix(strings.ToLower(f.remediation), "inform")
+	}
 	for key, field := range object.Fields() {
 		if key != "metadata" && key != "status" {
 			found = append(found, f.inValue(field)...)
@@ -64,21 +76,33 @@ func (f finder) inValue(v model.Value) (found []Manifest) {
 	if v.Find("apiVersion").Exists() && v.Find("kind").Exists() {
 		return f.inManifest(v)
 	}
+	patterns := v.Find("validate") // Those of a Kyverno rule only test objects.
 	for _, child := range v.Children() {
-		found = append(found, f.inValue(child)...)
-	}
-	if v.Find("complianceType").Text() == "mustnothave" {
-		for i := range found {
-			found[i].IsForbidden = true
+		if child != patterns {
+			found = append(found, f.inValue(child)...)
 		}
+	}
+	if !forbids(v.Find("complianceType").Text()) {
+		return found
+	}
+
+	// A name is enough to delete an object. A dormant Policy has such a manifest only to test a status.
+	named := v.Find("objectDefinition")
+	if gk := model.RefKind(named); len(found) == 0 && !f.isDormant && f.set.IsOfOtherManager(gk) {
+		found = []Manifest{{Object: newObject(named.Node(), gk), At: named, Line: named.Line()}}
+	}
+	for i := range found {
+		found[i].IsForbidden = true
 	}
 	return found
 }
 
+func forbids(complianceType string) bool { return strings.EqualFold(complianceType, "mustnothave") }
+
 // inManifest returns the manifest itself, or else searches it as a further wrapper.
 func (f finder) inManifest(v model.Value) []Manifest {
 	if gk, found := f.set.OtherManifestKind(v); found {
-		return []Manifest{{Object: newObject(v.Node(), gk), At: v, Line: v.Line()}}
+		return []Manifest{{Object: newObject(v.Node(), gk), At: v, Line: v.Line(), IsDormant: f.isDormant}}
 	}
 	if slices.Contains(f.skipped, v) || !kinds.MayWrap(model.ObjectOf(v, model.Origin{})) {
 		return nil
@@ -97,9 +121,9 @@ func newObject(root *yaml.Node, gk model.GroupKind) *model.Object {
 }
 
 // unparsedObject stands for a manifest that cannot be parsed, so that any edit of its text counts.
-func unparsedObject(link kinds.Link, text string) *model.Object {
+func unparsedObject(link kinds.Link, digestOfText string) *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode(link.Name))
-	manifest.SetAt(root, []string{"its text"}, manifest.StringNode(text))
+	manifest.SetAt(root, []string{"its text"}, manifest.StringNode(digestOfText))
 	return newObject(root, model.GroupKind{Group: link.Group, Kind: link.Kind})
 }

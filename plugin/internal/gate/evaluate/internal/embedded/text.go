@@ -4,7 +4,9 @@ import (
 	"errors"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 
@@ -44,8 +46,9 @@ func (f finder) inText(text string) []Manifest {
 		return nil
 	}
 	found, rest := f.inBlocks(text)
+	digest := manifest.Hash(text)
 	for _, link := range lists.Distinct(f.linksIn(rest)) {
-		found = append(found, Manifest{Object: unparsedObject(link, text), Line: 1})
+		found = append(found, Manifest{Object: unparsedObject(link, digest), Line: 1, IsDormant: f.isDormant})
 	}
 	return found
 }
@@ -86,12 +89,14 @@ var (
 	keyOrItem      = regexp.MustCompile(`^(["']?[\w./-]+["']?\s*:(\s|$)|- )`)
 	// action matches the code of a Go template or of Jinja, on one line.
 	action = regexp.MustCompile(`\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}`)
+	// comment matches an action that does nothing.
+	comment = regexp.MustCompile(`\{\{-? ?/\*.*?\*/ ?-?\}\}|\{#.*?#\}`)
 )
 
 // inBlocks cuts out the manifests of a template or script. The rest of the text has those that do not parse.
 func (f finder) inBlocks(text string) (found []Manifest, rest string) {
 	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
-	var usesVariables []bool
+	var withVariables []string // For each manifest, its text if it uses a variable.
 	var outside []string
 	searched := 0 // The lines before it belong to earlier manifests, or are in outside.
 	for i := 0; i < len(lines); i++ {
@@ -103,29 +108,42 @@ func (f finder) inBlocks(text string) (found []Manifest, rest string) {
 		start, end := mappingAround(lines, i, indentation, searched)
 		block := withoutCode(lines[start:end], indentation)
 		if o := f.parseManifest(block); o != nil {
-			found = append(found, Manifest{Object: o, Line: i + 1})
-			usesVariables = append(usesVariables, strings.Contains(block, "$"))
+			found = append(found, Manifest{Object: o, Line: i + 1, IsForbidden: endsInProhibition(lines[searched:start]), IsDormant: f.isDormant})
+			withVariables = append(withVariables, "")
+			if strings.Contains(block, "$") {
+				withVariables[len(found)-1] = strings.Join(lines[start:end], "\n")
+			}
 			outside = append(outside, lines[searched:start]...)
 		} else {
 			outside = append(outside, lines[searched:end]...)
 		}
 		searched, i = end, end-1
 	}
-	rest = strings.Join(append(outside, lines[searched:]...), "\n")
+	outside = append(outside, lines[searched:]...)
 
-	// Code anywhere in the text may decide a field, and so may any line of a script that sets a variable.
+	// Code anywhere in the text may decide a field, and so may a line of a script that sets a variable.
 	code := manifest.Hash(codeIn(lines)...)
-	codeAndScript := manifest.Hash(code, rest)
+	script := sync.OnceValue(func() variables { return newVariables(outside) })
 	for i := range found {
 		digest := code
-		if usesVariables[i] {
-			digest = codeAndScript
+		if withVariables[i] != "" {
+			digest = manifest.Hash(code, script().digestFor(withVariables[i]))
 		}
 		found[i].Object = model.EditedCopy(found[i].Object, func(root *yaml.Node) {
 			manifest.SetAt(root, []string{"the code around it"}, manifest.StringNode(digest))
 		})
 	}
-	return found, rest
+	return found, strings.Join(outside, "\n")
+}
+
+// endsInProhibition reports whether the last complianceType among some lines of a raw Policy deletes its object.
+func endsInProhibition(lines []string) bool {
+	for _, line := range slices.Backward(lines) {
+		if _, value, found := strings.Cut(line, "complianceType:"); found {
+			return forbids(strings.Trim(value, ` "'`))
+		}
+	}
+	return false
 }
 
 // parseManifest returns nil unless a text is one manifest of another manager.
@@ -179,9 +197,6 @@ func hasNoData(line string) bool {
 // withoutCode turns the lines of a mapping into YAML. A word takes the place of each action in a value, and changes
 // with it. Comments and empty lines stay, since they may belong to a file in a MachineConfig.
 func withoutCode(lines []string, indentation int) string {
-	for len(lines) > 0 && hasNoData(lines[len(lines)-1]) {
-		lines = lines[:len(lines)-1]
-	}
 	var text strings.Builder
 	for _, line := range lines {
 		if !isOnlyActions(line) {
@@ -206,6 +221,7 @@ func codeIn(lines []string) (code []string) {
 	isInAction := false // An action may continue over several lines.
 	followsCode := false
 	for _, line := range lines {
+		line = comment.ReplaceAllString(line, "")
 		rest := action.ReplaceAllString(line, "")
 		opensAction := strings.Contains(rest, "{{") || strings.Contains(rest, "{%")
 		switch {
