@@ -23,6 +23,8 @@ var unshippedKinds = []fakekube.Kind{
 	{Group: "work.open-cluster-management.io", Version: "v1", Resource: "manifestworks", Kind: "ManifestWork"},
 	{Group: "platform.example.com", Version: "v1", Resource: "workergroups", Kind: "WorkerGroup"},
 	{Group: "policy.open-cluster-management.io", Version: "v1", Resource: "configurationpolicies", Kind: "ConfigurationPolicy"},
+	{Group: "kappctrl.k14s.io", Version: "v1alpha1", Resource: "apps", Kind: "App"},
+	{Group: "machine.openshift.io", Version: "v1", Resource: "controlplanemachinesets", Kind: "ControlPlaneMachineSet"},
 }
 
 func storeUnshipped(t *testing.T, cluster *fakekube.Server, stored string, mayRead bool) {
@@ -168,9 +170,10 @@ func TestAJobBlocksNoWrapperOfAnotherManager(t *testing.T) {
 			"spec: {remediationAction: enforce, object-templates: [{complianceType: musthave, objectDefinition: %s}]}}\n"
 		work      = "{apiVersion: work.open-cluster-management.io/v1, kind: ManifestWork, metadata: {name: a, namespace: prod}, spec: {workload: {manifests: [%s]}}}\n"
 		configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: prod}, data: {a.yaml: %q}}\n"
+		kappApp   = "{apiVersion: kappctrl.k14s.io/v1alpha1, kind: App, metadata: {name: a, namespace: prod}, spec: {fetch: [{inline: {paths: {a.yaml: %q}}}]}}\n"
 	)
 	for kind, inner := range map[string]string{"MachineConfig": config, "WorkerGroup": group} {
-		for name, wrapper := range map[string]string{"policy": policy, "ManifestWork": work, "ConfigMap": configMap} {
+		for name, wrapper := range map[string]string{"policy": policy, "ManifestWork": work, "ConfigMap": configMap, "kapp App": kappApp} {
 			stored := fmt.Sprintf(wrapper, inner)
 			for edit, next := range map[string]string{"unchanged": stored, "edited": strings.Replace(stored, "os-a", "os-b", 1)} {
 				t.Run(kind+" in a "+name+", "+edit, func(t *testing.T) {
@@ -185,5 +188,15 @@ func TestAJobBlocksNoWrapperOfAnotherManager(t *testing.T) {
 				})
 			}
 		}
+	}
+}
+
+func TestAJobPassesAControlPlaneSetThatItCannotRead(t *testing.T) {
+	const set = "{apiVersion: machine.openshift.io/v1, kind: ControlPlaneMachineSet, metadata: {name: cluster, namespace: prod}, spec: {state: Active}}\n"
+	scene := newHookScene(t, hookPool, set)
+	storeUnshipped(t, scene.cluster, set, false)
+	for _, tool := range []string{"flux", "argocd"} {
+		got := scene.run(t, tool, "pools", "--require-approval")
+		assert.Zero(t, got.Code, "%s: %v", tool, got)
 	}
 }

@@ -17,7 +17,8 @@ var (
 	// definition matches AMI=, ami:, variable "ami" {, find_ami() and for AMI in. Terraform's for_each sets each.
 	definition = regexp.MustCompile(`\b(?:for_)?(\w+)["']?\s*(?:\+?=|:|\{|\(\)| in\b)`)
 	// argument matches $1 and the like, which any line may pass.
-	argument    = regexp.MustCompile(`\$\{?[1-9@*]`)
+	argument = regexp.MustCompile(`\$\{?[1-9@*]`)
+	// setsAnyName matches the commands that set variables without an assignment.
 	setsAnyName = regexp.MustCompile(`^\s*(source|\.|eval) |\bread `)
 	word        = regexp.MustCompile(`\w+`)
 )
