@@ -131,7 +131,8 @@ func (s *Reader) ResetWarnings() []model.Finding {
 // NewConflictWarning warns if the change gives a pool the autoscaler's limits, and leaves replicas in its manifest.
 // The gate does not count that, because the autoscaler has added no machine yet.
 func (s *Reader) NewConflictWarning(r *rollout.Rollout) (_ model.Finding, found bool) {
-	if !IsScalable(r) || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
+	isRefused := r.Kind == model.NodePoolKind.Kind // The API server accepts no NodePool with both.
+	if isRefused || !IsScalable(r) || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
 		return model.Finding{}, false
 	}
 	if outcome := s.mgmt.OutcomeOfPool(r); outcome != nil && outcome.IgnoresSize() {
