@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
-// OtherManagersLink, among the objects that a gap lists, stands for any object of another node manager or of the
-// setting machineKinds. The gate decides whether that matters, because it depends on the base.
+// OtherManagersLink stands for any object of another node manager or of the setting machineKinds, among those that a
+// gap lists. The gate decides whether that matters, because it depends on the base.
 var OtherManagersLink = kinds.Link{Kind: "object of another node manager", Name: ComputedName}
 
 // Kinds returns the kinds that matter to the run. A unit from a cluster knows only the built-in ones.

@@ -119,9 +119,8 @@ func TestPublicHostsAreRefused(t *testing.T) {
 }
 
 func TestWhatRenderingAddsToAnAddressNeedNotBeCommitted(t *testing.T) {
-	isCommitted := func(text string) bool {
-		return strings.Contains("{repoURL: r.example.com/charts, chart: pool, semver: 1.x}", text)
-	}
+	committed := "{repoURL: r.example.com/charts, chart: pool, semver: 1.x}"
+	isCommitted := func(text string) bool { return strings.Contains(committed, text) }
 	for version, want := range map[string]bool{"": true, "*": true, "latest": true, "semver:1.x": true, "semver:2.x": false, "1.0.0": false} {
 		a := address{url: "oci://r.example.com/charts", name: "pool", version: version}
 		assert.Equal(t, want, a.isSpelledOut(isCommitted), version)

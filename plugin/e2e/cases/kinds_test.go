@@ -358,7 +358,8 @@ func TestEditsInsideWrappers(t *testing.T) {
 		"a hidden manifest gets rendered":  {fileSet{".hub/a.yaml": karpenter}, fileSet{"hub/a.yaml": karpenter}, 0},
 		"a wrapper that also has a pool": {
 			fileSet{"a.yaml": inConfigMap("a", config+"---\n"+wrappedNodePool)},
-			fileSet{"a.yaml": inConfigMap("a", edit(config, "IMAGE", "other")+"---\n"+wrappedNodePool)}, 1,
+			fileSet{"a.yaml": inConfigMap("a", edit(config, "IMAGE", "other")+"---\n"+wrappedNodePool)},
+			1,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
