@@ -162,7 +162,7 @@ var waysOfEarlierReleases = []approvalWay{
 		approve: func(t *testing.T) {
 			enterManifests(t, autoscaledOrchard)
 			moreCores.merge(t)
-			textEdit{"max: 9", "max: 5"}.write(t)
+			textEdit{"max: 9", "max: 3"}.write(t)
 			removeMarkerThatBlocks(t, "HEAD~1")
 		},
 		uncovered: replacement{allManifests, "cores: 8", "cores: 16"},

@@ -160,7 +160,7 @@ func TestOnlyAnOldBaselineCoversWhatItsReleaseDidNotReport(t *testing.T) {
 		reported, unreported textEdit
 	}{
 		"a deleted HostedCluster": {orchardWithKey, textEdit{orchardPool, ""}, textEdit{orchardCluster, ""}},
-		"a lower maximum":         {autoscaled, moreCores, textEdit{"max: 9", "max: 5"}},
+		"a lower maximum":         {autoscaled, moreCores, textEdit{"max: 9", "max: 3"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "baseline.yaml")

@@ -39,6 +39,9 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 	for _, p := range pools {
 		machines, risk := sizes.ScaleDown(p.Rollout)
 		p.ScaledDown = machines
+		if risk == nil && isGated {
+			risk = maximumInBaseline(sizes, p, options)
+		}
 		if risk == nil {
 			if warning, found := sizes.NewConflictWarning(p.Rollout); found {
 				warnings.Findings = append(warnings.Findings, warning)
@@ -61,6 +64,24 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		pools = withGatedHiddenSizes(mgmt, sizes, pools)
 	}
 	return pools, warnings
+}
+
+// maximumInBaseline returns a small step of the maximum, if the pool also rolls and the baseline has the warning about
+// that step. The baseline's entry for the rollout then records the maximum too, and would not match without it.
+func maximumInBaseline(sizes *size.Reader, p verdict.Pool, options Options) *size.Risk {
+	if options.Approvals.WithoutBaseline || options.Acceptance.Suppress == nil || !gate.NeedsApproval(*p.Rollout) {
+		return nil
+	}
+	risk := sizes.OrdinaryMaximum(p.Rollout)
+	if risk == nil {
+		return nil
+	}
+	warning := risk.Warning
+	options.Acceptance.Suppress([]*model.Finding{&warning})
+	if !model.IsSuppressedBy(&warning, model.ByBaseline) {
+		return nil
+	}
+	return risk
 }
 
 // indexOfResetWarning finds the warning rollout/replicas-reset that already says that replicas overrides the

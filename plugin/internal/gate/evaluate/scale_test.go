@@ -86,9 +86,9 @@ func TestAnAutoscaledPoolHasAnUnknownSize(t *testing.T) {
 		"the replicas of a MachineSet":    shrinksTo("4", inGit(with(pool, "MachineDeployment", "MachineSet"), "replicas: 3", "replicas: 4")),
 		"only the diff ignores replicas":  shrinksTo("4", replacing(ignored, "replicas: 3", "replicas: 4")),
 		"the sync ignores replicas":       passes(replacing(respected, "replicas: 3", "replicas: 4")),
-		"a lower maximum":                 shrinksTo("8", inGit(pool, "'9'", "'8'")),
+		"a much lower maximum":            shrinksTo("3", inGit(pool, "'9'", "'3'")),
 		"a higher maximum":                passes(inGit(pool, "'9'", "'10'")),
-		"the maximum of a topology entry": shrinksTo("8", inGit(entry, "'9'", "'8'")),
+		"the maximum of a topology entry": shrinksTo("3", inGit(entry, "'9'", "'3'")),
 		"a maximum without an autoscaler": passes(inGit(machinePool+instances, "maxSize: 9", "maxSize: 8")),
 		"GKE loses its maximum":           shrinksTo("1", inGit(gke("scaling: {minCount: 1, maxCount: 6}"), ", maxCount: 6", "")),
 		"GKE loses its switch":            shrinksTo("1", inGit(gke("scaling: {enableAutoscaling: false}"), "enableAutoscaling: false", "")),
@@ -106,6 +106,72 @@ func TestAnAutoscaledPoolHasAnUnknownSize(t *testing.T) {
 		"a cluster has fewer":        passes(withSix("replicas: 3", "replicas: 7")),
 		"a cluster fits the maximum": passes(withSix("replicas: 3", "replicas: 6", "'9'", "'6'")),
 	})
+}
+
+func TestASmallStepOfAMaximum(t *testing.T) {
+	const warning = "warning rollout/scale-down"
+	passes := func(change sides) scenario { return scenario{change: change, option: gatingScaleDown, omits: warning} }
+	blocked := func(change sides) scenario {
+		return scenario{change: change, option: gatingScaleDown, says: warning, blocked: "scaled down"}
+	}
+	lowered := func(manifests, from, to string, more ...string) sides {
+		return sides{synced(with(manifests, "MAX", from), ""), synced(with(with(manifests, "MAX", to), more...), "")}
+	}
+	inCloud := func(kind, spec string) string {
+		return with(machinePool, "AWSMachinePool", kind, "replicas: 5", "replicas: 1") + object("infrastructure.cluster.x-k8s.io/v1beta1", kind, "instances", "spec: {"+spec+"}")
+	}
+	limits := minSize + ", " + with(maxSize, "9", "MAX")
+	pool := with(workers("MachineDeployment", limits, "3", "Docker"), "  replicas: 3\n", "")
+	autoscaledNodePool := with(nodePool, "replicas: 3", "autoScaling: {min: 1, max: MAX}")
+
+	for form, manifests := range map[string]string{
+		"a MachineDeployment": pool,
+		"a MachineSet":        with(pool, "MachineDeployment", "MachineSet"),
+		"a topology entry":    with(topologyCluster, "replicas: 4", "metadata: {annotations: {"+limits+"}}"),
+		"a NodePool":          autoscaledNodePool,
+		"AKS":                 inCloud("AzureManagedMachinePool", "mode: User, sku: large, scaling: {minSize: 1, maxSize: MAX}"),
+		"GKE":                 inCloud("GCPManagedMachinePool", "scaling: {minCount: 1, maxCount: MAX}"),
+		"AWS":                 with(inCloud("AWSMachinePool", "minSize: 1, maxSize: MAX"), "spec:\n", "  annotations: {cluster.x-k8s.io/replicas-managed-by: autoscaler}\nspec:\n"),
+	} {
+		testScenarios(t, wholeFolders, map[string]scenario{
+			form + " may lose half": passes(lowered(manifests, "20", "10")),
+			form + " may lose more": blocked(lowered(manifests, "20", "9")),
+		})
+	}
+
+	withReplicas := workers("MachineDeployment", limits, "3", "Docker")
+	unlimited := with(pool, limits, "cluster.x-k8s.io/replicas-managed-by: autoscaler")
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"five machines":              passes(lowered(pool, "6", "1")),
+		"zero":                       blocked(lowered(pool, "2", "0")),
+		"below the minimum":          blocked(lowered(with(pool, "min-size: '0'", "min-size: '5'"), "6", "4")),
+		"with the minimum":           passes(lowered(with(pool, "min-size: '0'", "min-size: '5'"), "6", "4", "min-size: '5'", "min-size: '2'")),
+		"beside unchanged replicas":  passes(lowered(withReplicas, "20", "19")),
+		"beside other replicas":      blocked(lowered(withReplicas, "20", "19", "replicas: 3", "replicas: 4")),
+		"below much higher replicas": blocked(lowered(with(withReplicas, "replicas: 3", "replicas: 40"), "20", "19")),
+		"a first maximum":            blocked(sides{synced(unlimited, ""), synced(with(pool, "MAX", "19"), "")}),
+		"in place of 20 replicas":    passes(sides{synced(with(nodePool, "replicas: 3", "replicas: 20"), ""), synced(with(autoscaledNodePool, "MAX", "19"), "")}),
+		"in place of 40 replicas":    blocked(sides{synced(with(nodePool, "replicas: 3", "replicas: 40"), ""), synced(with(autoscaledNodePool, "MAX", "19"), "")}),
+	})
+
+	running := func(machines, maximum string) sides {
+		return sides{
+			file("dump.yaml", stored(with(autoscaledNodePool, "MAX", "20"))+"status: {replicas: "+machines+"}"),
+			file("pool.yaml", with(autoscaledNodePool, "MAX", maximum)),
+		}
+	}
+	scaledTo := func(machines, maximum string) sides {
+		return sides{file("dump.yaml", stored(with(withReplicas, "MAX", "20", "replicas: 3", "replicas: "+machines))), file("pool.yaml", with(pool, "MAX", maximum))}
+	}
+	for _, compare := range []comparison{partialFolders, liveCluster} {
+		testScenarios(t, compare, map[string]scenario{
+			"a NodePool loses one machine":          passes(running("20", "19")),
+			"a NodePool loses four of eight":        passes(running("8", "4")),
+			"a NodePool loses most":                 blocked(running("20", "4")),
+			"a MachineDeployment loses one machine": passes(scaledTo("20", "19")),
+			"a MachineDeployment loses most":        blocked(scaledTo("20", "4")),
+		})
+	}
 }
 
 func TestHelmWritesReplicasAgain(t *testing.T) {

@@ -37,6 +37,8 @@ type reduction struct {
 	holder  *model.Object
 	// machines is 0 if the number is not known.
 	machines int
+	// isMaximum is true if field is the autoscaling maximum, and false if it is replicas.
+	isMaximum bool
 	// warning, if set, says why the change may be a mistake.
 	warning string
 	// advice, if set, replaces that of the rule.
@@ -136,7 +138,7 @@ func lowersMaximum(before, after size) bool {
 
 func reductionToMaximum(after size) reduction {
 	limits := after.scaling.Limits()
-	change := reduction{newSize: *limits.Maximum(), field: limits.Max, holder: limits.Holder}
+	change := reduction{newSize: *limits.Maximum(), field: limits.Max, holder: limits.Holder, isMaximum: true}
 	if limits.DefaultMax != 0 {
 		change.field = limits.Holder.Get("spec")
 		change.advice = fmt.Sprintf("give %s %s a maximum, or switch its autoscaler off; by default, the provider autoscales up to %d", limits.Holder.Kind, limits.Holder.Name, limits.DefaultMax)

@@ -21,10 +21,28 @@ type Risk struct {
 	Warning model.Finding
 	// ScaleDown is what the gate counts if the setting gateScaleDown is on.
 	ScaleDown poolspec.ScaleDown
+	// isOrdinary is true for a small step of the autoscaling maximum, which passes.
+	isOrdinary bool
 }
 
 // ScaleDown counts the machines that a pool is known to lose. The risk is nil for an ordinary scale-down.
 func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
+	machines, risk = s.assess(r)
+	if risk != nil && risk.isOrdinary {
+		return machines, nil
+	}
+	return machines, risk
+}
+
+// OrdinaryMaximum describes a small step of the autoscaling maximum as stored baselines record it, or returns nil.
+func (s *Reader) OrdinaryMaximum(r *rollout.Rollout) *Risk {
+	if _, risk := s.assess(r); risk != nil && risk.isOrdinary {
+		return risk
+	}
+	return nil
+}
+
+func (s *Reader) assess(r *rollout.Rollout) (machines int, risk *Risk) {
 	if !IsScalable(r) || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
 		return 0, nil
 	}
@@ -56,7 +74,8 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 	if former := formerScaleDown(r, before, after); !former.Reported || former.To != change.newSize {
 		scaleDown.Former = &former
 	}
-	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown}
+	isOrdinary := change.isMaximum && s.isOrdinaryMaximum(r, before, after)
+	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown, isOrdinary: isOrdinary}
 }
 
 // howToKeepRealSize returns advice for replicas below the size that a cluster shows, or else "". The pool may have
@@ -77,6 +96,28 @@ func (s *Reader) isLarge(r *rollout.Rollout, change reduction) bool {
 	}
 	outcome := s.mgmt.OutcomeOfPool(r)
 	return outcome == nil || !outcome.IsInIdleRelease()
+}
+
+// isOrdinaryMaximum reports whether a lower autoscaling maximum would pass as replicas, even if the pool has the most
+// machines that it can have. From 20, a maximum of 19 passes, and one of 4 does not.
+func (s *Reader) isOrdinaryMaximum(r *rollout.Rollout, before, after size) bool {
+	limits := after.scaling.Limits()
+	maximum := *limits.Maximum()
+	// A default is no number that the user chose, and a maximum below the minimum contradicts it.
+	isDeliberate := limits.DefaultMax == 0 && maximum >= ptr.Deref(poolspec.Number(limits.Min), 0)
+	if !isDeliberate || maximum <= 0 || isControlPlane(r) || !after.scaling.Autoscaled() {
+		return false
+	}
+
+	const controlPlane = false
+	byReplicas := lowerReplicas(before, after, controlPlane)
+	if byReplicas.warning != "" || changedReplicas(before, after).warning != "" {
+		return false
+	}
+
+	machines, atMost := s.Before(r)
+	most := ptr.Deref(machines, atMost)
+	return most > 0 && !poolspec.IsLargeScaleDown(most, maximum) && !s.isLarge(r, byReplicas)
 }
 
 // formerScaleDown repeats the comparison of releases up to v0.12.0, which took the written numbers for real.
