@@ -115,3 +115,46 @@ data: {values.yaml: "machineImage: old", other.yaml: "os: a"}
 		deliveryEdit{"the pool lacks only a Secret", file, "old", "new", ""},
 	)
 }
+
+func TestSecretWithTheNameOfMissingValues(t *testing.T) {
+	const (
+		file     = "mgmt/secret.yaml"
+		mayBeOne = "may be a copy of this object"
+		secret   = "apiVersion: v1\nkind: Secret\n"
+		sealed   = "apiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\n"
+		external = "apiVersion: external-secrets.io/v1\nkind: ExternalSecret\n"
+	)
+	for _, c := range []struct{ name, valuesFrom, manifest, blocked string }{
+		{name: "it lacks values.yaml", manifest: secret + "stringData: {password: old}"},
+		{name: "it has values.yaml", manifest: secret + "stringData: {password: old, values.yaml: 'a: b'}", blocked: mayBeOne},
+		{name: "the release names its key", valuesFrom: ", valuesKey: password, targetPath: a", manifest: secret + "stringData: {password: old}", blocked: mayBeOne},
+		{name: "a variable names the key", valuesFrom: ", valuesKey: '${KEY}'", manifest: secret + "stringData: {password: old}", blocked: mayBeOne},
+		{name: "its key is read from another Secret", valuesFrom: "}, {kind: Secret, name: other, valuesKey: password, targetPath: a", manifest: secret + "stringData: {password: old}"},
+		{name: "a SealedSecret lacks the key", manifest: sealed + "spec: {encryptedData: {password: old}}"},
+		{name: "its template has the key", manifest: sealed + "spec: {encryptedData: {password: old}, template: {data: {values.yaml: '{{ .password }}'}}}", blocked: mayBeOne},
+		{name: "an ExternalSecret lacks the key", manifest: external + "spec: {data: [{secretKey: password, remoteRef: {key: old}}]}"},
+		{name: "an ExternalSecret has any keys", manifest: external + "spec: {dataFrom: [{extract: {key: old}}]}", blocked: mayBeOne},
+	} {
+		repository := `-- mgmt/sync.yaml --
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: flux-system, namespace: flux-system}
+spec: {url: "https://git.example.com/fleet.git"}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: flux-system, namespace: flux-system}
+spec: {path: ./mgmt, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: edge, namespace: edge}
+spec:
+  chart: {spec: {chart: ./charts/pools, sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}}}
+  valuesFrom: [{kind: Secret, name: credentials` + c.valuesFrom + `}]
+-- ` + file + ` --
+metadata: {name: credentials, namespace: shop}
+` + c.manifest + "\n" + deliveredChart("charts/pools", deliveredPool("a", "small"))
+		testEdits(t, repository, deliveryEdit{c.name, file, "old", "new", c.blocked})
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -19,7 +20,8 @@ import (
 //	ConfigMap edge/images-copy  is not in git, and the HelmRelease of a pool takes its values from it
 //
 // Nothing in git has to tie the two together. So an edit or removal counts if the original has the name of the missing
-// object, or is marked for copying. It also counts if its keys suggest machines, and nothing visible reads it.
+// object, or is marked for copying, unless it lacks the key that the HelmRelease reads. It also counts if its keys
+// suggest machines, and nothing visible reads it.
 
 // missingValues is a ConfigMap or Secret that git lacks, and from which a unit with pools takes values.
 type missingValues struct {
@@ -54,13 +56,12 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 		return missingValues{}, false
 	}
 
-	if i := slices.IndexFunc(candidates, func(v missingValues) bool { return v.Name == original.Name }); i >= 0 {
-		return candidates[i], true
+	readable := lists.Filter(candidates, func(v missingValues) bool { return v.mayReadKeyOf(c.old) || v.mayReadKeyOf(c.object()) })
+	if sameName, found := lists.Find(readable, func(v missingValues) bool { return v.Name == original.Name }); found {
+		return sameName, true
 	}
-	if isMarkedForCopying(c.old) || isMarkedForCopying(c.object()) {
-		if i := slices.IndexFunc(candidates, func(v missingValues) bool { return v.mayReadKeyOf(c.old) || v.mayReadKeyOf(c.object()) }); i >= 0 {
-			return candidates[i], true
-		}
+	if len(readable) > 0 && (isMarkedForCopying(c.old) || isMarkedForCopying(c.object())) {
+		return readable[0], true
 	}
 	hasVisibleReader := r.readers().isReadAsValues(c.old) || r.readers().isReadByWorkload(c.old)
 	return candidates[0], !hasVisibleReader && render.EditsMachineValues(candidates[0].reader.Graph().Parse, c.old, c.new)
@@ -69,13 +70,15 @@ func (r *relations) findPossibleCopy(c *objectChange) (_ missingValues, found bo
 // mayReadKeyOf is false if an object has none of the keys from which a HelmRelease takes these values, as a token
 // that is copied to many namespaces has not.
 func (v missingValues) mayReadKeyOf(o *model.Object) bool {
-	data, def := manifest.DecodedData(o), v.reader.Definition
-	if len(data) == 0 || def == nil || def.GroupKind() != manifest.HelmRelease {
+	keys, areAllKeys := kinds.DataKeys(o)
+	def := v.reader.Definition
+	if !areAllKeys || def == nil || def.GroupKind() != manifest.HelmRelease {
 		return true
 	}
-	return slices.ContainsFunc(def.Find("spec", "valuesFrom").Items(), func(from model.Value) bool {
-		_, found := data[cmp.Or(from.Find("valuesKey").Text(), "values.yaml")]
-		return found
+	sources := lists.Filter(def.Find("spec", "valuesFrom").Items(), func(from model.Value) bool { return from.Find("name").Text() == v.Name })
+	return len(sources) == 0 || slices.ContainsFunc(sources, func(from model.Value) bool {
+		key := cmp.Or(from.Find("valuesKey").Text(), "values.yaml")
+		return poolspec.IsUnknownText(key) || slices.Contains(keys, key)
 	})
 }
 
