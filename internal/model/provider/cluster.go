@@ -52,6 +52,11 @@ func (k *Kind) replacesNoMachine(p path) bool {
 	})
 }
 
+// AffectsNoMachines is true for a control plane that has no machines, and of which no pool inherits a field.
+func (k *Kind) AffectsNoMachines() bool {
+	return !k.HasMachines() && len(k.ReachesPools) == 0 && slices.Contains(k.Harmless, "*")
+}
+
 // IsClusterLevel reports whether a kind is an infrastructure cluster or a hosted control plane.
 func IsClusterLevel(group, kind string) bool { return clusterLevelKind(group, kind) != nil }
 

@@ -34,7 +34,7 @@ func (c *objectChange) isHarmlessField(f field) bool {
 	case kinds.Class:
 		return c.isHarmlessClassField(f)
 	case kinds.Template:
-		return f.within(harmlessInTemplate)
+		return f.within(harmlessInTemplate) || c.isHarmlessInHostedTemplate(f)
 	case kinds.Machine:
 		if f.within(harmlessInMachine) {
 			return true

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"go.yaml.in/yaml/v3"
+	"k8s.io/utils/ptr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
@@ -58,6 +59,19 @@ func infrastructurePoolRolls(old, changed *model.Object) bool {
 		return true
 	}
 	return len(provider.MachinePool(old.Group(), old.Kind).Compare(before, after, time.Time{}).Changes) > 0
+}
+
+// isHarmlessInHostedTemplate reports whether a field of a template only configures the pods of a hosted control plane.
+// Replicas of zero would stop the control plane of every Cluster that sets none of its own.
+func (c *objectChange) isHarmlessInHostedTemplate(f field) bool {
+	made, isTemplate := strings.CutSuffix(c.new.Kind, "Template")
+	if !isTemplate || !f.within(patterns("spec.template.spec")) || !provider.ControlPlane(c.new.Group(), made).AffectsNoMachines() {
+		return false
+	}
+	editsReplicas := f.is("spec.template.spec") || f.is("spec.template.spec.replicas")
+	replicas := c.new.Find("spec", "template", "spec", "replicas")
+	mayBeZero := replicas.Exists() && ptr.Deref(replicas.Count(), 0) <= 0
+	return !editsReplicas || !mayBeZero
 }
 
 // isProviderAnnotation reports whether a field is an annotation that the provider reads like a field of the spec.
