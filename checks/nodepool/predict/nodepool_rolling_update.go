@@ -1,36 +1,59 @@
 package predict
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var rollingUpdate = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-rolling-update", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
-	Title:  "Rolling update that can neither add nor remove a node",
-	Why:    "With maxSurge 0 and maxUnavailable 0 a rolling update can neither add a node nor remove one, so it never progresses.",
-	Fix:    "Set maxSurge or maxUnavailable above 0.",
-	Source: "HyperShift NodePool API",
-	Fails:  example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy+"0"),
-	Passes: example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy+"1"),
+	Title: "Rolling update that stalls, or removes a node although it should not",
+	Why: "HyperShift copies `maxSurge` and `maxUnavailable` to a MachineDeployment, and installs none of the webhooks with which Cluster API checks them and fills in defaults. " +
+		"With `maxSurge: 0` and no `maxUnavailable`, a rollout never replaces a node. Without `maxSurge`, the controller creates no machine. " +
+		"If both are 0, it does replace the nodes, but deletes each one before it adds the next. " +
+		"An existing NodePool may keep a value that your manifest omits.",
+	Fix:    "Set both maxSurge and maxUnavailable, and one of them above 0.",
+	Source: "HyperShift's NodePool controller, and the MachineDeployment controller of Cluster API",
+	Fails:  example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy),
+	Passes: example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy+"\n        maxUnavailable: 1"),
 }, Check: eachPool(checkRollingUpdate)}
 
-// checkRollingUpdate assumes the defaults maxSurge 1 and maxUnavailable 0.
 func checkRollingUpdate(p *pool, out *model.Sink) {
 	strategy := poolspec.OwnStrategy(p.after)
-	removesNone := strategy.MaxUnavailable.Text == "" || strategy.MaxUnavailable.IsZero()
-	if !strategy.MaxSurge.IsZero() || !removesNone {
+	if strategy.InPlace() || strategy.OnDelete() || slices.ContainsFunc(p.after.Placeholders, isDroppedFromRollingUpdate) {
 		return
 	}
-	f := p.finding(strategy.MaxSurge.At, "maxSurge and maxUnavailable are both 0, so a rolling update can never replace a node")
-	f.Fix = &model.Fix{Description: "set maxSurge or maxUnavailable above 0"}
-	out.Report(f)
+
+	surge, unavailable := strategy.MaxSurge, strategy.MaxUnavailable
+	report := func(severity model.Severity, at model.Value, message, advice string) {
+		f := p.finding(at, "%s", message)
+		f.Severity, f.Fix = severity, &model.Fix{Description: advice}
+		out.Report(f)
+	}
+	switch {
+	case surge.IsZero() && unavailable.Text == "":
+		report(model.Error, surge.At, "maxSurge is 0 and maxUnavailable is not set, so a rolling update can never replace a node",
+			"set maxSurge or maxUnavailable above 0")
+	case surge.IsZero() && unavailable.IsZero():
+		report(model.Warning, surge.At, "maxSurge and maxUnavailable are both 0, so a rolling update deletes each node before it adds the next",
+			"set maxSurge to 1 to keep the pool's capacity, which needs room for one more node; or set maxUnavailable to 1 to accept the loss")
+	case surge.Text == "" && unavailable.Text != "":
+		// The API server defaults the whole strategy, so a pool that was created without one keeps a maxSurge of 1.
+		report(model.Warning, unavailable.At, "maxSurge is not set, so Cluster API creates no machine unless the NodePool in the cluster already has a value",
+			"set maxSurge, for example to 1")
+	}
 }
 
-// zeroSurgeStrategy is example text to which the value of maxUnavailable is appended.
+// isDroppedFromRollingUpdate is true for a setting that is absent only because its variable has no value.
+func isDroppedFromRollingUpdate(v model.Placeholder) bool {
+	return v.Use == model.FieldDropped && strings.HasPrefix(v.Field, "spec.management.replace.rollingUpdate")
+}
+
 const zeroSurgeStrategy = `upgradeType: Replace
     replace:
       strategy: RollingUpdate
       rollingUpdate:
-        maxSurge: 0
-        maxUnavailable: `
+        maxSurge: 0`

@@ -68,7 +68,7 @@ func TestInFlightNodePoolGetsOneAnswer(t *testing.T) {
 	}
 	scale := []string{"replicas: 3", "replicas: 4"}
 	otherHosts := []string{"role: a", "role: b"}
-	noSurge := []string{"upgradeType: Replace", "upgradeType: Replace, replace: {strategy: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 0}}"}
+	noSurge := []string{"upgradeType: Replace", "upgradeType: Replace, replace: {strategy: RollingUpdate, rollingUpdate: {maxSurge: 0}}"}
 
 	for _, c := range []inFlightChange{
 		{name: "a patch for both", head: releases("4.19.7", "4.19.7"), errors: []string{notAllowed}, warning: above},

@@ -35,7 +35,7 @@ var OtherSeverities = map[string]string{
 	"pin/nodepool-above-cluster":            warningIfStanding + warningIfClusterFollows,
 	"pin/nodepool-headroom":                 infoIfUpgradable,
 	"pin/nodepool-release-refused":          warningIfStanding + warningIfClusterFollows,
-	"pin/nodepool-rolling-update":           "The finding is a warning if the problem existed before your change, and your change does not roll the pool.",
+	"pin/nodepool-rolling-update":           "The finding is a warning if both values are 0, or if `maxSurge` is missing. It is also a warning if the problem existed before your change, and your change does not roll the pool.",
 	"pin/nodepool-skew":                     warningIfStanding,
 	"pool/bootstrap-replaced":               "The severity is info if cloud-init keeps the bootstrap data from Cluster API, and drops only the files or commands that your module adds.",
 	"pool/members-filtered":                 "The finding is a warning if the instances are filtered in the output's own expression, and not in a data source.",

@@ -38,7 +38,7 @@ spec:
   replicas: 3
   release: {image: "example.com/release:4.19.5-multi"}
   platform: {type: Agent}
-  management: {upgradeType: Replace, replace: {strategy: RollingUpdate, rollingUpdate: {maxSurge: %d, maxUnavailable: 0}}}
+  management: {upgradeType: Replace, replace: {strategy: RollingUpdate, rollingUpdate: {maxSurge: %d}}}
 `, cluster, maxSurge))
 	}
 	unchanged := file("web.yaml", web) + pool("sound", 1) + pool("standing", 0)
