@@ -21,6 +21,9 @@ type manager struct {
 // ControlPlaneMachineSet manages the control plane of an OpenShift cluster.
 var ControlPlaneMachineSet = model.GroupKind{Group: "machine.openshift.io", Kind: "ControlPlaneMachineSet"}
 
+// OpenShiftMachineSet is a pool of workers of the OpenShift Machine API.
+var OpenShiftMachineSet = model.GroupKind{Group: ControlPlaneMachineSet.Group, Kind: "MachineSet"}
+
 var crossplanePools = []string{"NodeGroup", "NodePool", "KubernetesClusterNodePool"}
 
 var managers = []manager{

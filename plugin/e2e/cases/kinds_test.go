@@ -29,6 +29,8 @@ metadata:
 spec:
   limits:
     cpu: 100
+  disruption:
+    consolidateAfter: 5m
   template:
     spec:
       nodeClassRef:
@@ -267,6 +269,9 @@ func TestKindsAreJudgedAlikeInEveryDelivery(t *testing.T) {
 				}
 				if !d.isOpaque && c == karpenterPool {
 					assertPasses("an edit of the limits", "cpu: 100", "cpu: 200")
+					assertPasses("a longer delay", "consolidateAfter: 5m", "consolidateAfter: 9m")
+					overwrite(t, dir, filledIn(files, "consolidateAfter: 5m", "consolidateAfter: 1m"))
+					assert.Equal(t, 1, runGate(t, dir).code, "a shorter delay")
 				}
 			})
 		}

@@ -53,6 +53,8 @@ type objectChange struct {
 	usedByClass           bool
 	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
 	kappVersioned bool
+	// hasMachineAutoscaler is true for an edited MachineSet of OpenShift that another object may scale.
+	hasMachineAutoscaler bool
 
 	// isGated is true if rollouts are limited.
 	isGated bool

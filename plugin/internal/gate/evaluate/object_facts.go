@@ -20,6 +20,7 @@ type objectExaminer struct {
 	mgmtResults []mgmtResult
 	relations   *relations
 	kapp        *kapp
+	autoscalers autoscalerFinder
 	// coverage says for each object how far the verdicts of pools (rolls or not) account for its change.
 	coverage map[objectKey]verdictCoverage
 	// reviews say what the rules found when they read further definitions.
@@ -44,6 +45,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	}
 	c.base = baseKindOf(mgmt, c)
 	c.now = f.options.Now
+	c.hasMachineAutoscaler = f.autoscalers.mayScale(c)
 	c.isGated = f.options.Limits.Active()
 	if c.action == updated && !mgmt.Change.ComparesRevisions() {
 		c.comparesTwoDumps = management.CameFromAPIServer(c.old) && management.CameFromAPIServer(c.new)

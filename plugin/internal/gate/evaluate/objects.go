@@ -35,6 +35,7 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 		mgmtResults: mgmtResults,
 		relations:   relations,
 		kapp:        kapp,
+		autoscalers: newAutoscalerFinder(change),
 		coverage:    findCoverage(mgmtResults, slices.Concat(changed...)),
 		reviews:     reviewsOf(mgmtResults),
 	}

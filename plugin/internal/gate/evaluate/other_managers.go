@@ -1,22 +1,27 @@
 package evaluate
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // No rule knows when Karpenter, Hive or another node manager replaces nodes. A gate therefore passes only
-// those changes of their objects that cannot reach a running node, such as a new Karpenter NodePool.
-
-// harmlessInKarpenter are read only when Karpenter decides whether and where to add a node.
-var harmlessInKarpenter = patterns("spec.limits", "spec.weight")
+// those changes of their objects that cannot reach a running node, such as a new Karpenter NodePool or a larger
+// MachineSet.
 
 func (c *objectChange) dispositionOfOtherManager() (Disposition, string) {
 	manager := kinds.Manager(c.object().GroupKind())
-	if cause := c.whatMayReachNodes(); cause != "" && c.gatesUnknownEffect() {
+	switch cause := c.whatMayReachNodes(); {
+	case cause != "" && c.gatesUnknownEffect():
 		return Unaccounted, "it is unknown which nodes " + manager + " replaces, restarts or deletes because of " + cause
+	case cause == "" && c.action == updated:
+		return NoEffect, "none of the changed fields makes " + manager + " replace, restart or delete a node"
 	}
 	return NotCovered, manager + " may replace or restart nodes because of this change"
 }
@@ -34,8 +39,7 @@ func (c *objectChange) whatMayReachNodes() string {
 	}
 
 	edits := lists.Filter(c.fields, func(f field) bool {
-		isHarmless := c.new.Group() == wellknown.KarpenterGroup && f.within(harmlessInKarpenter)
-		return c.mayHaveEffect(f) && !isHarmless && !f.editsOnlyNulls()
+		return c.mayHaveEffect(f) && !f.editsOnlyNulls() && !c.isHarmlessInKarpenter(f) && !c.onlyAddsNodes(f)
 	})
 	switch {
 	case len(edits) > 0:
@@ -44,6 +48,16 @@ func (c *objectChange) whatMayReachNodes() string {
 		return "a change that the manifests do not show: " + c.hiddenChange
 	}
 	return ""
+}
+
+// showsBothValuesOf reports whether the old and the new value at a path can be compared. They cannot if the API version
+// changes, or if a variable there has no value.
+func (c *objectChange) showsBothValuesOf(path string) bool {
+	return c.old.APIVersion == c.new.APIVersion && !lacksVariableAt(c.old, path) && !lacksVariableAt(c.new, path)
+}
+
+func lacksVariableAt(o *model.Object, path string) bool {
+	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return render.LacksValue(p) && strings.HasPrefix(p.Field, path) })
 }
 
 // actsOnExistingNodes is true for a MachineConfig or ClusterCurator, and false for a kind that adds a pool or cluster.

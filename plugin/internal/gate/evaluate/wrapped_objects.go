@@ -18,8 +18,8 @@ import (
 // if a Policy, a ConfigMap or a file that nothing renders wraps them:
 //
 //	the kernel arguments of a MachineConfig in a Policy   need an approval
-//	the limits of Karpenter's NodePool in a ConfigMap     get a warning
-//	the severity of that Policy                           passes
+//	the limits of Karpenter's NodePool in a ConfigMap     pass
+//	the severity of that Policy                           passes too
 //
 // The finding is about the inner object, so that a suppression of its kind matches. wrapped_sources.go lists the wrappers.
 

@@ -60,7 +60,13 @@ func findWrappedChanges(change *pipeline.Change, mgmtResults []mgmtResult, entri
 	// A chart that an ApplicationSet may install is also rendered by itself, which may show the same edit.
 	isReported := lists.Set(append(lists.Map(alone, (*objectChange).editKey), lists.Map(changes, wrappedChange.editKey)...))
 	ofAppSets := compareWrappedObjects(f.wrappersAmongAppSets(change))
-	return append(changes, lists.Filter(ofAppSets, func(c wrappedChange) bool { return !isReported[c.editKey()] })...)
+	changes = append(changes, lists.Filter(ofAppSets, func(c wrappedChange) bool { return !isReported[c.editKey()] })...)
+
+	autoscalers := newAutoscalerFinder(change)
+	for _, c := range changes {
+		c.hasMachineAutoscaler = autoscalers.mayScale(c.objectChange)
+	}
+	return changes
 }
 
 // editKey is equal for the same edit of two objects, even if a chart gives them other names.
