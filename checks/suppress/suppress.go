@@ -26,6 +26,8 @@ type Ignore struct {
 	Object  Selector `json:"object,omitzero"`
 	Subject string   `json:"subject,omitempty"`
 	File    string   `json:"file,omitempty"`
+	// Actions make the entry a permission, which covers only what it names.
+	Actions []model.Action `json:"actions,omitempty"`
 	// Reason is required: without one the entry suppresses nothing.
 	Reason string `json:"reason"`
 	// Until is the last valid day, YYYY-MM-DD.
@@ -69,6 +71,9 @@ func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 
 // matches reports whether the entry covers a finding about o.
 func (i Ignore) matches(f *model.Finding, o *model.Object) bool {
+	if i.IsPermission() {
+		return matchesRule(i.Rule, f.Rule) && i.permits(f.Pool) && i.selectsPool(f, o)
+	}
 	namesFile := model.MatchesWildcard(i.File, f.File) || f.FormerFile != "" && model.MatchesWildcard(i.File, f.FormerFile)
 	return matchesRule(i.Rule, f.Rule) && model.MatchesWildcard(i.Subject, f.Subject) && namesFile && i.Object.matches(f.Object, o)
 }
@@ -216,7 +221,7 @@ func (run *suppressionRun) suppressByEntry(f *model.Finding, o *model.Object) {
 		}
 		run.usedEntry[i] = true
 		if f.Suppressed == nil && strings.TrimSpace(entry.Reason) != "" && !expired(entry.Until, run.Clock) {
-			f.Suppressed = &model.Suppression{Reason: entry.Reason, Until: entry.Until, By: "config"}
+			f.Suppressed = &model.Suppression{Reason: entry.Reason, Until: entry.Until, By: "config", IsPermission: entry.IsPermission()}
 		}
 	}
 }

@@ -75,6 +75,8 @@ type Finding struct {
 	// About distinguishes findings that differ only in the change that they report, so that accepting
 	// one change does not accept the next. It holds no secret.
 	About string `json:"-"`
+	// Pool is set by the rules that a permission can suppress.
+	Pool PoolChange `json:"-"`
 	// Former are the findings that releases up to v0.12.0 reported in place of this one. A baseline of theirs
 	// accepts this finding if it has all of them.
 	Former []FormerFinding `json:"-"`
@@ -156,6 +158,8 @@ type Suppression struct {
 	Until string `json:"until,omitempty"`
 	// By is "annotation", "comment", "config", "baseline" or "approval".
 	By string `json:"by"`
+	// IsPermission is true for an entry of the settings that names actions.
+	IsPermission bool `json:"-"`
 }
 
 // The values of Suppression.By that other packages act on.

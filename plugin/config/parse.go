@@ -132,20 +132,3 @@ func (l *Loaded) checkAllowedValue(setting, path, word string) error {
 	}
 	return &Error{l.Positions[path], problem}
 }
-
-func (l *Loaded) completeIgnoreEntry(i int) error {
-	e := &l.Ignore[i]
-	e.Path = fmt.Sprintf("ignore[%d]", i)
-	e.Position = l.Positions[e.Path]
-	if e.Rule == "" {
-		return &Error{e.Position, e.Path + " has no rule: give a rule id, or a pattern such as pin/*"}
-	}
-	if e.Until == "" {
-		return nil
-	}
-	e.Until = strings.TrimSuffix(e.Until, "T00:00:00Z") // kustomize passes a date to functions as a timestamp.
-	if _, err := time.Parse(time.DateOnly, e.Until); err != nil {
-		return &Error{l.Positions[e.Path+".until"], e.Path + ".until must be a date such as 2026-12-31"}
-	}
-	return nil
-}

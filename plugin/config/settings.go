@@ -101,7 +101,8 @@ type Settings struct {
 	// IgnorePaths lists the files to skip, as globs. A matching file is still read if a chart, kustomization,
 	// HelmRelease or Application needs it.
 	IgnorePaths []string `json:"ignorePaths,omitempty"`
-	// Ignore lists the findings that you suppress, each with its rule and your reason.
+	// Ignore lists the findings that you suppress, each with its rule and your reason. An entry with `actions`
+	// is a standing permission, such as for one pool to scale down.
 	Ignore []suppress.Ignore `json:"ignore,omitempty"`
 }
 

@@ -24,8 +24,12 @@ type Approval struct {
 	Opens time.Time
 }
 
-// poolKey identifies a pool, for the cache of approvals.
+// poolKey identifies a pool.
 type poolKey struct{ folder, kind, namespace, cluster, pool, name string }
+
+func keyOf(r rollout.Rollout) poolKey {
+	return poolKey{r.Folder, r.Kind, r.Namespace, r.Cluster, r.Pool, r.Name}
+}
 
 // Approval looks up the approval of a pool.
 func (in *Input) Approval(r rollout.Rollout) Approval {
@@ -33,7 +37,7 @@ func (in *Input) Approval(r rollout.Rollout) Approval {
 		return Approval{}
 	}
 
-	key := poolKey{r.Folder, r.Kind, r.Namespace, r.Cluster, r.Pool, r.Name}
+	key := keyOf(r)
 	if _, known := in.approvals[key]; !known {
 		if in.approvals == nil {
 			in.approvals = map[poolKey]Approval{}

@@ -50,6 +50,8 @@ type Input struct {
 	Approver Approver
 	// Suppress marks the findings that the user has suppressed. It may be nil.
 	Suppress func([]*model.Finding)
+	// FurtherActions returns what may happen to a pool besides its verdict, such as a deletion. It may be nil.
+	FurtherActions func(rollout.Rollout) []model.Action
 	// UnrenderedUnit returns the unit of a pool that is unknown because only the base renders it, or nil. It may be nil.
 	UnrenderedUnit func(rollout.Rollout) *Unit
 	// Former returns the verdicts that releases up to v0.12.0 gave in place of one, if they differ. It may be nil.

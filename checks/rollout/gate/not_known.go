@@ -29,7 +29,7 @@ var notKnown = Rule{Meta: model.Meta{
 // reportUnknownPools reports the pools of which it is unknown whether they roll, or how many machines
 // they have. That matters if rollouts need permission, or if the worst case exceeds --max-machines.
 func (in *Input) reportUnknownPools(out *model.Sink) {
-	mayExceed := in.MaxMachines != nil && in.worstCaseCount().mayExceed(*in.MaxMachines)
+	mayExceed := in.mayExceedLimit()
 	unknownFails := in.requiresPermission() || mayExceed
 	report := out.Report
 	if mayExceed && in.certainCount().machines <= *in.MaxMachines && in.exceedsLimitOnceApproved() {

@@ -39,11 +39,14 @@ func poolName(r rollout.Rollout) string {
 		return wording.Object(r.Kind, r.Namespace, r.Owner())
 	case r.Kind == "Namespace":
 		return wording.Object(r.Kind, "", r.Name)
-	case r.Group == "" && r.Kind != "NodePool": // a pool that a topology generates has no Group
+	case isInTopology(r):
 		return wording.TopologyPool(r.Subject(), r.Namespace, r.Cluster)
 	}
 	return wording.Object(r.Kind, r.Namespace, r.Name)
 }
+
+// isInTopology reports whether the topology of a Cluster generates a pool, which then has no Group.
+func isInTopology(r rollout.Rollout) bool { return r.Group == "" && r.Kind != "NodePool" }
 
 // outcomeSuffix is the text that follows the pool's name, such as " rolls 3 machines".
 func outcomeSuffix(r rollout.Rollout) string {
@@ -95,6 +98,7 @@ func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy mode
 	f := in.newFinding(r, text.statement+text.cause)
 	f.Statement = text.statement + text.withoutCause
 	f.Former = in.formerFindings(r)
+	f.Pool = in.PoolChange(r)
 	f.Fix = model.NewFix(remedies...)
 	return in.Approval(r).withProblem(f)
 }

@@ -79,6 +79,7 @@ func (in *Input) excess() (_ model.Finding, exceeds bool) {
 func (in *Input) limitFinding(r rollout.Rollout, message string) model.Finding {
 	f := in.newFinding(r, message)
 	f.Rule, f.Subject, f.Folder = TooManyID, "", r.Folder
+	f.Pool = in.PoolChange(r)
 	for _, former := range in.formerFindings(r) {
 		former.Rule, former.Subject = TooManyID, ""
 		f.Former = append(f.Former, former)
@@ -162,17 +163,18 @@ func (in *Input) unknownSizeAdvice() string {
 	return "run with --base live to count the machines in the cluster"
 }
 
-// possibleExcess reports a change that may exceed the limit through approved or annotated pools
-// whose verdict or size is unknown. The rule rollout/not-known reports such pools without permission.
+// possibleExcess reports a change that may exceed the limit through pools whose verdict or size is unknown, and
+// that have an approval, an annotation or a permission. The rule rollout/not-known reports the other such pools.
 func (in *Input) possibleExcess() (model.Finding, bool) {
 	worstCase := in.worstCaseCount()
 	if !worstCase.mayExceed(*in.MaxMachines) {
 		return model.Finding{}, false
 	}
 
+	hasPermission := in.hasPermissionFor(NotKnownID)
 	for r := range in.countedRollouts {
 		certain := r.Replaces() && r.Machines != nil
-		if certain || !in.Permits(r) {
+		if certain || !in.Permits(r) && !hasPermission(r) {
 			continue
 		}
 

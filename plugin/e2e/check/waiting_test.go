@@ -105,6 +105,12 @@ func TestChangeBesideAWaitingChange(t *testing.T) {
 			name: "the waiting pool is exempt from the limit", merged: rollEast, change: rollWest, window: tonight, flags: limitOf5,
 			files: oneSync.and(edits{east: strings.Replace(hostedCluster("east"), "east-web,", "east-web, annotations: {rollout-pin.dev/ignore.rollout.too-many: batch},", 1)}),
 		},
+		{name: "the waiting pool may roll", files: oneSync.and(permitting("rollout/*", "east-web", "replace")), merged: rollEast, change: rollWest, window: tonight, flags: limitOf5},
+		{name: "the pool of the change may roll", files: oneSync.and(permitting("rollout/*", "west-web", "replace")), merged: rollEast, change: rollWest, window: tonight, flags: limitOf5},
+		{
+			name: "both pools may only shrink", files: oneSync.and(permitting("rollout/*", "'*'", "scale-down")),
+			merged: rollEast, change: rollWest, window: tonight, flags: limitOf5, want: []string{tooMany},
+		},
 
 		{name: "an open window", files: oneSync, merged: rollEast, change: rollWest, window: nextWeek, flags: []string{"--now", "2090-03-01T23:00:00Z"}},
 		{name: "a past window", files: oneSync, merged: rollEast, change: scaleWest, flags: []string{"--now", "2091-01-01T00:00:00Z"}},

@@ -50,6 +50,9 @@ type parityRow struct {
 	// ownedPool is a removed file whose pool has its cluster as an owner, so that Argo CD no longer lists it.
 	ownedPool string
 
+	// approvedFirst has the arguments with which the author approves the commit before any gate sees it.
+	approvedFirst []string
+
 	want answer
 	// If CI blocks the commit, it is approved from git with the arguments approve, and gated again.
 	approve      []string
@@ -237,7 +240,10 @@ var removalRows = []parityRow{
 	{name: "a removed child that installs that CRD", part: "child", remove: []string{"clusters/child.yaml", "capi/crd.yaml"}, want: rolls},
 	{name: "the same child if its folder stays", part: "child", remove: []string{"clusters/child.yaml"}, want: rolls},
 	{name: "a removed ConfigMap with a pool", part: "config-map", remove: holder, want: unknown},
-	{name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder, want: unknown},
+	{
+		name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder,
+		want: answer{notKnown, exception{paths: preflights, says: "ManifestWork", because: "it has no approval, so no Job can have let a pool in it sync"}},
+	},
 	{name: "a removed ManifestWork that was approved", part: "manifest-work", holderWasApproved: true, remove: holder, want: unknown},
 	{name: "an approved ManifestWork that loses its pool", part: "manifest-work", holderWasApproved: true, change: withoutHeldPool, want: unknown},
 	{name: "a removed ResourceSet with a pool", part: "resource-set", remove: holder, want: unknown},
@@ -302,21 +308,28 @@ var busyRows = []parityRow{
 // A commit that passes CI must not stop the sync, and a direct push must not get past the Job.
 func TestFourPathsAgree(t *testing.T) {
 	server := startParityServer(t)
-	for _, row := range slices.Concat(editRows, removalRows, predictionRows, busyRows) {
+	for _, row := range slices.Concat(editRows, removalRows, predictionRows, busyRows, permissionRows) {
 		t.Run(row.name, func(t *testing.T) {
 			sweep.SkipUnlessIncluded(t)
 			commit := server.prepare(t, row)
-			commit.expect(t, "unapproved", row.want)
+			if row.approvedFirst != nil {
+				commit.approve(t, row.approvedFirst)
+			}
+			commit.expect(t, "as committed", row.want)
 			if row.want.blockedBy == "" {
 				return
 			}
 
-			t.Chdir(commit.repository)
-			approved := run(t, append([]string{"approve", "--base-ref", "main", "--reason", "planned"}, row.approve...)...)
-			require.Zero(t, approved.code, approved.out+approved.errOut)
+			commit.approve(t, row.approve)
 			commit.expect(t, "approved", row.wantApproved)
 		})
 	}
+}
+
+func (c parityCommit) approve(t *testing.T, args []string) {
+	t.Chdir(c.repository)
+	approved := run(t, append([]string{"approve", "--base-ref", "main", "--reason", "planned"}, args...)...)
+	require.Zero(t, approved.code, approved.out+approved.errOut)
 }
 
 func (c parityCommit) expect(t *testing.T, stage string, want answer) {

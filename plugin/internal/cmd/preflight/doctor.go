@@ -16,6 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -42,7 +44,8 @@ func newPreflightDoctorCommand(sh *cli.Shared) *cobra.Command {
 		Short: "Check that the installed preflights can run, and find ways to bypass them",
 		Long: `Check that the installed preflight Jobs can run, and list the ways in which machines can change
 without passing a preflight. doctor checks each Job, and its RBAC, Secrets, certificate and network
-policies. It changes nothing in the cluster.
+policies. It also compares the Job's copy of the permissions with the setting ignore, so run it in
+your repository. It changes nothing in the cluster.
 
 Without --kustomization or --application, doctor checks all preflights. It then also reports a
 problem for each Kustomization, HelmRelease or Application that applies clusters or pools but has no
@@ -111,7 +114,9 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 	} else if err != nil {
 		return err
 	}
-	result, err := doctor.Examine(ctx, cluster, doctor.Options{Target: o.target, Namespace: *o.Config.Namespace, Jobs: jobs, ApprovalsDir: approvalsDir(o.Shared)})
+	result, err := doctor.Examine(ctx, cluster, doctor.Options{
+		Target: o.target, Namespace: *o.Config.Namespace, Jobs: jobs, ApprovalsDir: approvalsDir(o.Shared), Settings: o.knownSettings(),
+	})
 	if err != nil {
 		return err
 	}
@@ -127,6 +132,20 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 		return cli.ExitError{Code: cli.ExitFindings}
 	case result.Count(doctor.NotChecked) > 0:
 		return cli.ExitError{Code: cli.ExitIncomplete}
+	}
+	return nil
+}
+
+// knownSettings returns nil if doctor runs outside a repository, and has no settings file. Inside one, a missing
+// file means that nothing is set.
+func (o *preflightDoctorOptions) knownSettings() *config.Settings {
+	if o.Loaded.File != "" {
+		return &o.Loaded.Settings
+	}
+	if dir, err := realpath.Resolve("."); err == nil {
+		if _, inRepository := realpath.WorkTreeOf(dir); inRepository {
+			return new(config.Settings)
+		}
 	}
 	return nil
 }

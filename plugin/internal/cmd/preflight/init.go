@@ -57,8 +57,9 @@ repository. It changes nothing in the cluster.
 The Job runs in the namespace of the Kustomization or Application that it checks, unless you pass
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
 10". The Job also gets your settings maxMachines, maxMinorSkew, gateScaleDown, profile,
-featureGates and machineKinds as flags, and may read those kinds. The command warns of other
-settings that the Job will lack.`,
+featureGates and machineKinds as flags, and may read those kinds. It gets a copy of each entry of
+the setting ignore that has actions, so repeat the command with --overwrite after you add, edit or
+remove such an entry. The command warns of other settings that the Job will lack.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
@@ -104,6 +105,9 @@ func (o *preflightInitOptions) completeJob(ctx context.Context, job *cobra.Comma
 	}
 	if rest := job.Flags().Args(); len(rest) > 0 {
 		return fmt.Errorf("unexpected argument %q: only flags for the Job may follow --", rest[0])
+	}
+	if job.Flags().Changed("ignore") { // Otherwise, the Job would allow what CI blocks.
+		return errors.New("--ignore cannot follow --: " + permissionAdvice + "; to skip files, use the setting ignorePaths, and " + mountAdvice)
 	}
 	if err := job.PreRunE(job, nil); err != nil {
 		return fmt.Errorf("flags after --: %w", err)

@@ -59,7 +59,9 @@ func settingsOf(job batchv1.Job, jobFlags *pflag.FlagSet) []string {
 	var settings []string
 	for _, container := range pod.Containers {
 		for _, argument := range normalizeArguments(container.Args, jobFlags) {
-			settings = append(settings, "the argument "+argument)
+			if !strings.HasPrefix(argument, permissionFlag) { // It follows the settings, so its loss is intended.
+				settings = append(settings, "the argument "+argument)
+			}
 		}
 		for _, variable := range container.Env {
 			settings = append(settings, "the environment variable "+variable.Name)

@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -31,8 +33,12 @@ type preflightOptions struct {
 	flags *checkflags.Flags
 
 	machineKinds   []string
+	ignoreFlags    []string
 	terminationLog string
 	timeout        time.Duration
+
+	// permissions are the parsed ignoreFlags.
+	permissions []suppress.Ignore
 
 	// subject and revision identify the sync in the summary. The subcommand sets each as soon as it is
 	// known, so that a check that fails later can still name them.
@@ -72,6 +78,7 @@ func (o *preflightOptions) bind(sh *cli.Shared, cmd *cobra.Command, planner sync
 	flags.Lookup("no-rollout").DefValue = "true" // This is only for the help text; evaluate applies the default.
 	flags.BoolVar(&o.flags.Output.ReportOnly, "report-only", false, "report the problems that would block the sync, but exit with 0 so that the sync proceeds")
 	flags.StringSliceVar(&o.machineKinds, "machine-kinds", nil, "custom resources from which a controller creates machines, as Kind.group; adds to the setting machineKinds")
+	flags.StringArrayVar(&o.ignoreFlags, "ignore", nil, "entry of the setting ignore that has actions, as JSON; preflight init copies these from your settings")
 	flags.StringVar(&o.terminationLog, "termination-log", "", "also write the summary of the result to this file, such as /dev/termination-log")
 	flags.DurationVar(&o.timeout, "timeout", defaultPreflightTimeout, "block the sync if the check takes longer than this")
 	cmd.PreRunE = func(*cobra.Command, []string) error { return o.complete() }
@@ -93,6 +100,14 @@ func (o *preflightOptions) complete() error {
 		return fmt.Errorf("--timeout %s: give a positive duration", o.timeout)
 	case isNegative(options.Limits.MaxMachines), isNegative(options.Topology.MaxMinorSkew):
 		return errors.New("--max-machines and --max-minor-skew must be 0 or more")
+	}
+	for i, text := range o.ignoreFlags {
+		permission, err := config.ParsePermission(text)
+		if err != nil {
+			return fmt.Errorf("--ignore: %w; %s", err, permissionAdvice)
+		}
+		permission.Path = fmt.Sprintf("--ignore[%d]", i)
+		o.permissions = append(o.permissions, permission)
 	}
 	return o.flags.Output.Validate()
 }

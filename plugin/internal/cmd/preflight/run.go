@@ -73,6 +73,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (s
 		return syncResult{}, err
 	}
 	req.Policy = req.Policy.WithMachineKinds(o.machineKinds)
+	req.Suppressions.Ignores = slices.Concat(req.Suppressions.Ignores, o.permissions)
 	next := &checkrun.Sync{Controller: planner}
 	req.Source = next
 	req.Selects = nil     // A sync is applied as a whole, so --namespace must not narrow the check.

@@ -18,7 +18,7 @@ import (
 )
 
 // The repository's settings can at most tighten a Job, or a commit could switch off its own check. So `preflight init`
-// copies the gate's limits into the Job's flags, and names the settings that it does not copy.
+// copies the gate's limits and the permissions into the Job's flags, and names the settings that it does not copy.
 
 // copiedSettings has the flag for each setting that the Job gets.
 var copiedSettings = map[string]string{
@@ -52,12 +52,17 @@ var needlessSettings = []string{
 const (
 	mountAdvice      = "mount a settings file into the pod, and pass -- --config PATH to preflight init"
 	regenerateAdvice = "repeat preflight init with --overwrite, and push the new Job and its role"
+	permissionAdvice = "write permissions under ignore in your settings, from which preflight init copies them"
 )
 
-// settingsForJob returns the arguments that give the Job the limits of the settings, and a warning for each
+// permissionFlag is followed by the JSON of a permission, which is an entry of the setting ignore with actions.
+const permissionFlag = "--ignore="
+
+// settingsForJob returns the arguments that give the Job the limits and permissions of the settings, and a warning for each
 // other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
 // whether the Job could have anything to download.
 func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func() bool) (args, warnings []string) {
+	permissions := loaded.Permissions()
 	for _, row := range loaded.Effective() {
 		flag := cmp.Or(copiedSettings[row.Name], optInSettings[row.Name])
 		switch {
@@ -71,11 +76,17 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 			args = append(args, strings.TrimSuffix(fmt.Sprintf("--%s=%v", flag, row.Value), "=true"))
 		case row.Value == false: // That is the Job's default.
 		case job.Changed("config"): // The Job has a settings file of its own.
+		case row.Name == "ignore" && len(permissions) == len(loaded.Ignore):
+		case row.Name == "ignore" && len(permissions) > 0:
+			warnings = append(warnings, "Warning: the Job does not get the setting ignore, except for its entries with actions. To use the others there, "+mountAdvice+".")
 		case job.Lookup(flag) != nil:
 			warnings = append(warnings, fmt.Sprintf("Warning: the Job does not get the setting %s. To use it there, add --%s after --.", row.Name, flag))
 		default:
 			warnings = append(warnings, fmt.Sprintf("Warning: the Job does not get the setting %s. To use it there, %s.", row.Name, mountAdvice))
 		}
+	}
+	for _, permission := range permissions {
+		args = append(args, permissionFlag+config.FormatPermission(permission))
 	}
 	return args, warnings
 }

@@ -17,10 +17,10 @@ type Action string
 
 // The actions. An approval to replace machines does not allow deleting them.
 const (
-	Replace Action = "replace"
-	Delete  Action = "delete"
+	Replace = Action(model.ActionReplace)
+	Delete  = Action(model.ActionDelete)
 	// ScaleDown allows only the lower size in Entry.ScaleDownTo.
-	ScaleDown Action = "scale-down"
+	ScaleDown = Action(model.ActionScaleDown)
 	// Apply allows whatever a unit (such as a HelmRelease) that could not be rendered does.
 	Apply Action = "apply"
 	// Accept says that a predicted error is mistaken. It allows no rollout.

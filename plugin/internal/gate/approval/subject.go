@@ -74,17 +74,10 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 
 // actionOf returns the action that an approval of the verdict needs.
 func (m *Matcher) actionOf(r rollout.Rollout) Action {
-	switch {
-	case m.MayDelete != nil && m.MayDelete(r):
-		return Delete
-	case r.GatedScaleDown != nil && r.GatedScaleDown.WithRollout:
-		return Replace // the pool shrinks, and may also roll
-	case r.GatedScaleDown != nil:
-		return ScaleDown
-	case r.How == rollout.Deleted:
+	if m.MayDelete != nil && m.MayDelete(r) {
 		return Delete
 	}
-	return Replace
+	return Action(gate.ActionsOf(r)[0])
 }
 
 // UnitSubject describes a unit that could not be rendered, with its supplements.

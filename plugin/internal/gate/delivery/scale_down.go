@@ -5,7 +5,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -30,7 +32,8 @@ var scaleDown = model.Meta{
 		"An upgrade of a HelmRelease can write an unchanged `replicas` again, which gets this warning, but needs no approval in CI. " +
 		"Turning on the autoscaler while the manifest keeps `replicas` gets the warning too, and needs no approval. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
-		"The annotation has no such effect on an AzureManagedMachinePool or on GCP.",
+		"The annotation has no such effect on an AzureManagedMachinePool or on GCP. " +
+		"Suppressing this warning does not end the gate's block. To let a pool shrink without an approval, give it a standing permission: " + project.FileURL("docs/approvals.md") + "#exempt-test-clusters",
 	Fix:    "Restore the old size, unless you want to delete these machines.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
@@ -46,6 +49,10 @@ func ScaleDown(o *model.Object, at model.Value, r *rollout.Rollout, why, advice 
 	if o.Kind != r.Kind {
 		f.Subject = r.Subject()
 	}
+	f.Pool = gate.DescribePool(*r, model.ActionScaleDown)
+	if gate.NeedsApproval(*r) { // A permission for the scale-down alone leaves the pool blocked, so the warning stays.
+		f.Pool.Actions = append(f.Pool.Actions, gate.ActionsOf(*r)...)
+	}
 	return *f
 }
 
@@ -55,5 +62,6 @@ func HiddenSize(o *model.Object, field string) model.Finding {
 	f.Object = o.Ref()
 	f.Field = field
 	f.Position = o.At(o.Follow(field))
+	f.Pool = gate.DescribePool(*verdict.PoolWithReplicasAt(o, field), model.ActionScaleDown)
 	return *f
 }

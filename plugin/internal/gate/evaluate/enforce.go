@@ -75,13 +75,19 @@ func (g *gatekeeper) keepIgnoresMatching(findings []model.Finding, requests []ap
 // lookUpPoolApprovals notes in each pool why it may roll, and adds those that may not to result. A rollout is
 // permitted by a stored approval or, unless approvals are required, by an annotation.
 func (g *gatekeeper) lookUpPoolApprovals(pools []verdict.Pool, in *gate.Input, matcher *approval.Matcher, result *GateResult) []verdict.Pool {
+	hasPermission := map[verdict.Key]bool{}
+	if !g.approvals.CountOnly { // The command that approves the pending pools by their digests must leave these out.
+		for _, r := range in.PoolsWithPermission() {
+			hasPermission[verdict.KeyOf(&r)] = true
+		}
+	}
 	for i, r := range in.Rollouts {
 		if !gate.NeedsApproval(r) {
 			continue
 		}
 		whyPermitted := in.Allowed(r)
 		pools[i].Allowed = whyPermitted
-		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
+		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r) || hasPermission[verdict.KeyOf(&r)]
 		subject, storedApproval := matcher.PoolSubject(r), in.Approval(r)
 		g.recordWindowOrPending(result, subject, storedApproval, permitted)
 	}

@@ -41,6 +41,8 @@ type gatekeeper struct {
 	neededByRequest map[approvalRequest]*neededApproval
 	// lostPools are the pools whose units no longer render, by the objects that define them. run sets it.
 	lostPools map[model.Reference]possibleRollout
+	// furtherActions are those of all management clusters. run sets it.
+	furtherActions furtherActions
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
 	// mayHaveWholeUnitApprovals is true if a changed unit patches a remote base that is not downloaded. An
@@ -87,6 +89,7 @@ func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (
 		// A lone ClusterClass, for example, has no pool that could fail the gate, and still must not pass.
 		unreadable = slices.Concat(unreadable, problemsWithoutBase(mgmtResults))
 	}
+	g.furtherActions = findFurtherActions(mgmtResults...)
 	if len(mgmtResults) == 1 && len(mgmtResults[0].coveredPools) == 0 {
 		return g.gateCluster(mgmtResults[0], g.limits, g.unaccounted, unreadable)
 	}
@@ -151,6 +154,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 		UnitDigest: func(key string) string { return g.digests.digestOf(scope.Folder, key) },
 		Unseen:     slices.Concat(unreadable, evaluated.missing.blocking),
 	}
+	in.FurtherActions = findFurtherActions(evaluated).of
 
 	// The matcher finds the stored approval of each pool. These callbacks give it what only rendering knows.
 	matcher := g.newMatcher(in)

@@ -48,6 +48,7 @@ func (g *gatekeeper) limitInput(joined Verdicts, approver gate.Approver) *gate.I
 	pools := joined.allPools(total.New, total.Base)
 	total.Rollouts = withScaleDownsAsDeletions(pools)
 	total.Former = func(r rollout.Rollout) []rollout.Rollout { return withFormerScaleDown(r, pools) }
+	total.FurtherActions = g.furtherActions.of
 	total.Suppress = g.markSuppressed
 	return total
 }

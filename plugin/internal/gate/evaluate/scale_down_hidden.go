@@ -54,17 +54,8 @@ func unchangedPoolAt(mgmt management.Cluster, o *model.Object, field string) ver
 		return verdict.OfNodePool(predict.Change{Namespace: o.Namespace, Name: o.Name, Change: "update", Rolls: nodepool.No, Reasons: []string{}}, mgmt.Desired)
 	}
 
-	r := &rollout.Rollout{Namespace: o.Namespace, Cluster: o.Name, Rolls: rollout.No, Because: []rollout.Cause{}}
-	entryName := o.Follow(strings.TrimSuffix(field, ".replicas")).Find("name").Text()
-	switch {
-	case strings.HasPrefix(field, "spec.topology.workers.machineDeployments"):
-		r.Kind, r.Pool = "MachineDeployment", entryName
-	case strings.HasPrefix(field, "spec.topology.workers.machinePools"):
-		r.Kind, r.Pool = "MachinePool", entryName
-	case strings.HasPrefix(field, "spec.topology.controlPlane"):
-		r.Kind = "ControlPlane"
-	default:
-		r.Group, r.Kind, r.Name = o.Group(), o.Kind, o.Name
+	r := verdict.PoolWithReplicasAt(o, field)
+	if r.Group != "" { // The pool is no part of a topology.
 		r.Cluster = model.FindClusters(mgmt.Desired).Of(o)
 	}
 	return verdict.Of(r)

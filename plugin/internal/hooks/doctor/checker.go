@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -31,6 +32,8 @@ type checker struct {
 	jobs []batchv1.Job
 	// approvalsDir is the folder of approvals, which Flux artifacts must include.
 	approvalsDir string
+	// settings are those of the repository, or nil if they are unknown.
+	settings *config.Settings
 	// bypassFinder and admissionPolicies read the cluster on their first call.
 	bypassFinder      func() (*hooks.BypassFinder, error)
 	admissionPolicies func() (*admissionPolicies, error)

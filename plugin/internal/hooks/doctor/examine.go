@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -35,6 +36,8 @@ type Options struct {
 	Jobs []batchv1.Job
 	// ApprovalsDir is relative to the root of the repository.
 	ApprovalsDir string
+	// Settings are those of the repository, or nil if they are unknown.
+	Settings *config.Settings
 }
 
 // Examine checks the preflights of a cluster. A preflight is a Job that checks each sync of one
@@ -57,6 +60,7 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, matchingApps))
 	root := checker{
 		cluster: cluster, jobs: jobs, allPreflights: preflightsAmong(jobs), belowPreflight: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		settings:          o.Settings,
 		bypassFinder:      sync.OnceValues(func() (*hooks.BypassFinder, error) { return hooks.NewBypassFinder(ctx, cluster.Objects) }),
 		admissionPolicies: sync.OnceValues(func() (*admissionPolicies, error) { return readAdmissionPolicies(ctx, cluster) }),
 		deniedByAccount:   map[accountKey][]string{},
@@ -137,6 +141,7 @@ func (c *checker) examinePreflights(ctx context.Context, preflights []preflightJ
 func (c *checker) examinePreflight(ctx context.Context) {
 	c.run(ctx, "job", c.checkJob)
 	c.run(ctx, "rbac", c.checkRBAC)
+	c.checkPermissions(ctx)
 	if c.preflight.Target.GroupKind == manifest.Application {
 		c.checkArgoCDPreflight(ctx)
 	} else {

@@ -102,7 +102,16 @@ func (p Pod) portNumber(name string) int32 {
 
 // Flag returns the last value of a command line flag such as --name. A flag without a value is "true".
 func (p Pod) Flag(name string) string {
-	var value string
+	values := p.FlagValues(name)
+	if len(values) == 0 {
+		return ""
+	}
+	return values[len(values)-1]
+}
+
+// FlagValues returns every value of a flag that may be repeated.
+func (p Pod) FlagValues(name string) []string {
+	var values []string
 	for _, container := range p.Spec.Containers {
 		args := slices.Concat(container.Command, container.Args)
 		for i, arg := range args {
@@ -111,13 +120,13 @@ func (p Pod) Flag(name string) string {
 			case given != name:
 				continue
 			case hasValue:
-				value = after
+				values = append(values, after)
 			case i+1 < len(args) && !strings.HasPrefix(args[i+1], "-"):
-				value = args[i+1]
+				values = append(values, args[i+1])
 			default:
-				value = "true"
+				values = append(values, "true")
 			}
 		}
 	}
-	return value
+	return values
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -29,6 +30,7 @@ type machineCounter struct {
 type countedPool struct {
 	approval.Entry
 	machines int
+	change   model.PoolChange
 }
 
 func newMachineCounter(subjects *subjectIndex, in Input) machineCounter {
@@ -39,7 +41,7 @@ func newMachineCounter(subjects *subjectIndex, in Input) machineCounter {
 	for _, matcher := range in.Matchers {
 		for _, r := range lists.Filter(matcher.Change.Rollouts, gate.NeedsApproval) {
 			subject := matcher.PoolSubject(r)
-			pool := countedPool{approval.Entry{Subject: subject.ID, Target: subject.Target}, r.Most}
+			pool := countedPool{approval.Entry{Subject: subject.ID, Target: subject.Target}, r.Most, matcher.Change.PoolChange(r)}
 			if r.Machines != nil {
 				pool.machines = *r.Machines
 			}
@@ -85,8 +87,23 @@ func (c machineCounter) waitingPools(s waitingSync, side objectsByName) []counte
 			return countedPool{}, false
 		}
 		machines := c.largestSize(e, side)
-		return countedPool{e, machines}, machines > 0
+		return countedPool{e, machines, approvedChange(e)}, machines > 0
 	}))
+}
+
+// approvedChange describes a waiting rollout for the permissions. An entry that was made from a digest has no action,
+// so no permission covers it.
+func approvedChange(e approval.Entry) model.PoolChange {
+	definition, topologyPool := approval.ObjectOfSubject(e.Subject)
+	kind, _, _ := strings.Cut(e.Subject, "/")
+	change := model.PoolChange{Actions: []model.Action{model.Action(e.Action)}, Kind: kind, IsControlPlane: kinds.NamedLikeControlPlane(kind)}
+	if e.ScaleDownTo != nil {
+		change.Actions = append(change.Actions, model.ActionScaleDown)
+	}
+	if definition.Kind != kind {
+		change.Entry = rollout.Rollout{Kind: kind, Pool: topologyPool}.Subject()
+	}
+	return change
 }
 
 // largestSize returns the replicas of an entry's pool or its autoscaler's maximum, or 0 if neither is known.
@@ -128,7 +145,7 @@ func (c machineCounter) unsuppressed(pools []countedPool) []countedPool {
 		return pools
 	}
 	atEachPool := lists.Map(pools, func(p countedPool) *model.Finding {
-		excess := &model.Finding{Rule: gate.TooManyID, Severity: model.Error}
+		excess := &model.Finding{Rule: gate.TooManyID, Severity: model.Error, Pool: p.change}
 		name, _ := approval.ObjectOfSubject(p.Subject)
 		if o, found := c.subjects.find(c.subjects.head, name, p.Target); found {
 			excess.Object, excess.Position = o.Ref(), o.At(o.Value)

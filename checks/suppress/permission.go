@@ -1,0 +1,44 @@
+package suppress
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// A permission is an entry of the settings that names actions. This one lets a pool shrink, but not roll:
+//
+//	- rule: rollout/*
+//	  object: {kind: Cluster, name: lab}
+//	  subject: MachineDeployment/ci
+//	  actions: [scale-down]
+//	  reason: this pool is switched off every night
+
+// IsPermission reports whether the entry covers only certain actions on pools.
+func (i Ignore) IsPermission() bool { return len(i.Actions) > 0 }
+
+// permits reports whether the entry allows everything that the change may do to a pool.
+func (i Ignore) permits(change model.PoolChange) bool {
+	isOmitted := func(action model.Action) bool { return !slices.Contains(i.Actions, action) }
+	if len(change.Actions) == 0 || slices.ContainsFunc(change.Actions, isOmitted) {
+		return false
+	}
+	// Whoever lets "the cluster lab" shrink at night does not mean its etcd members.
+	if change.IsControlPlane && slices.Contains(change.Actions, model.ActionScaleDown) {
+		return i.Subject == change.Kind || i.Object.Kind == change.Kind
+	}
+	return true
+}
+
+// selectsPool reports whether a permission is for the pool of a finding about o. The finding does not always name
+// that pool: rollout/too-many has no subject, and a removed pool is reported at its Cluster if the input has that.
+func (i Ignore) selectsPool(f *model.Finding, o *model.Object) bool {
+	if model.MatchesWildcard(i.Subject, cmp.Or(f.Subject, f.Pool.Entry)) && i.Object.matches(f.Object, o) {
+		return true
+	}
+	if f.Pool.Name == "" || i.Subject != "" || f.Object == nil {
+		return false
+	}
+	return i.Object.matches(&model.ObjectRef{Kind: f.Pool.Kind, Namespace: f.Object.Namespace, Name: f.Pool.Name}, nil)
+}

@@ -1,0 +1,22 @@
+package model
+
+// Action is what a change does to the machines of a pool. Approvals and the setting ignore store these words.
+type Action string
+
+// The actions.
+const (
+	ActionReplace   Action = "replace"
+	ActionScaleDown Action = "scale-down"
+	ActionDelete    Action = "delete"
+)
+
+// PoolChange says what a change may do to the pool of a finding. A permission, which is an entry of the setting
+// ignore with actions, is compared with it. No permission covers a finding that has the zero value.
+type PoolChange struct {
+	Actions []Action
+	// Kind is that of the pool, such as MachineDeployment.
+	Kind           string
+	IsControlPlane bool
+	// Entry names a pool in a Cluster's topology, as "MachineDeployment/ci". Any other pool has a Name instead.
+	Entry, Name string
+}

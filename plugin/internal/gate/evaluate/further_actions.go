@@ -1,0 +1,48 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A verdict tells of one harm. A pool that certainly rolls may also be pruned, or be scaled to zero by another
+// definition of its name. A permission to replace machines must not let that pass.
+
+// furtherActions has what may happen to each pool besides its verdict.
+type furtherActions map[poolInFolder][]model.Action
+
+// poolInFolder names a pool of one management cluster or, without a folder, of any.
+type poolInFolder struct {
+	pool   verdict.Key
+	folder string
+}
+
+func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
+	found := furtherActions{}
+	for _, evaluated := range mgmtResults {
+		for pool, mayBeDeleted := range evaluated.remarks.MayBeDeleted {
+			if mayBeDeleted {
+				found.add(pool, evaluated.mgmt.Scope.Folder, model.ActionDelete)
+			}
+		}
+		for _, possible := range evaluated.alternatives.pools {
+			if r := possible.pool.Rollout; gatedHarmOf(possible.pool) != machinesStay {
+				found.add(verdict.KeyOf(r), evaluated.mgmt.Scope.Folder, gate.ActionsOf(*r)...)
+			}
+		}
+	}
+	return found
+}
+
+// add also records the actions without the folder, because a verdict has one only if its name is ambiguous.
+func (f furtherActions) add(pool verdict.Key, folder string, actions ...model.Action) {
+	for _, key := range []poolInFolder{{pool, folder}, {pool, ""}} {
+		f[key] = append(f[key], actions...)
+	}
+}
+
+func (f furtherActions) of(r rollout.Rollout) []model.Action {
+	return f[poolInFolder{verdict.KeyOf(&r), r.Folder}]
+}
