@@ -23,6 +23,7 @@ var unshippedKinds = []fakekube.Kind{
 	{Group: "work.open-cluster-management.io", Version: "v1", Resource: "manifestworks", Kind: "ManifestWork"},
 	{Group: "platform.example.com", Version: "v1", Resource: "workergroups", Kind: "WorkerGroup"},
 	{Group: "policy.open-cluster-management.io", Version: "v1", Resource: "configurationpolicies", Kind: "ConfigurationPolicy"},
+	{Group: "application.giantswarm.io", Version: "v1alpha1", Resource: "apps", Kind: "App"},
 	{Group: "kappctrl.k14s.io", Version: "v1alpha1", Resource: "apps", Kind: "App"},
 	{Group: "machine.openshift.io", Version: "v1", Resource: "controlplanemachinesets", Kind: "ControlPlaneMachineSet"},
 }
@@ -109,17 +110,43 @@ status: {inventory: {entries: [{id: %s}]}}
 }
 
 func TestAJobBlocksTheRemovalOfAnInstallerThatItCannotRead(t *testing.T) {
-	addOn := strings.Replace(workWithRelease(""), "HelmRelease", "Dashboard", 1)
-	run := func(mayRead bool, manifests ...string) program.Result {
+	const app = "{apiVersion: application.giantswarm.io/v1alpha1, kind: App, metadata: {name: edge, namespace: prod}, spec: {name: cluster-aws}}\n"
+	run := func(manifests ...string) program.Result {
 		scene := newHookScene(t, append(manifests, hookPool)...)
-		storeUnshipped(t, scene.cluster, addOn+"---\n"+withInventory("prod_edge_work.open-cluster-management.io_ManifestWork"), mayRead)
+		storeUnshipped(t, scene.cluster, app+"---\n"+withInventory("prod_edge_application.giantswarm.io_App"), false)
 		return scene.run(t, "flux", "applied", "--require-approval")
 	}
 
-	blocked := run(false)
+	blocked := run()
 	require.Equal(t, program.ExitFindings, blocked.Code, blocked)
 	assert.Contains(t, blocked.Stdout, "may include pools")
-	for name, got := range map[string]program.Result{"kept": run(false, addOn), "readable": run(true), "approved": run(false, approvalAskedFor(t, blocked.Stdout))} {
+	approved := run(approvalAskedFor(t, blocked.Stdout))
+	assert.Zero(t, approved.Code, approved)
+}
+
+func TestAJobBlocksTheRemovalOfAnUnreadableWrapperOnlyIfItWasApproved(t *testing.T) {
+	addOn := strings.Replace(workWithRelease(""), "HelmRelease", "Dashboard", 1)
+	withPool := strings.NewReplacer("helm.toolkit.fluxcd.io/v2", "cluster.x-k8s.io/v1beta1", "HelmRelease", "MachineDeployment").Replace(workWithRelease(""))
+	run := func(stored string, mayRead bool, manifests ...string) program.Result {
+		scene := newHookScene(t, append(manifests, hookPool)...)
+		storeUnshipped(t, scene.cluster, stored+"---\n"+withInventory("prod_edge_work.open-cluster-management.io_ManifestWork"), mayRead)
+		return scene.run(t, "flux", "applied", "--require-approval")
+	}
+
+	kept := run(withPool, false, withPool)
+	require.Equal(t, program.ExitFindings, kept.Code, "a pool in an unreadable wrapper must not sync without an approval: %v", kept)
+	removed := run(withPool, false, approvalAskedFor(t, kept.Stdout))
+	require.Equal(t, program.ExitFindings, removed.Code, removed)
+	assert.Contains(t, removed.Stdout, "may include pools")
+	readable := run(withPool, true)
+	assert.Equal(t, program.ExitFindings, readable.Code, readable)
+
+	for name, got := range map[string]program.Result{
+		"an approved removal":       run(withPool, false, approvalAskedFor(t, removed.Stdout)),
+		"a kept add-on":             run(addOn, false, addOn),
+		"a removed add-on":          run(addOn, false),
+		"a removed readable add-on": run(addOn, true),
+	} {
 		assert.Zero(t, got.Code, "%s: %v", name, got)
 	}
 }

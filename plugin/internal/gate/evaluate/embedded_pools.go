@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -124,22 +125,36 @@ func accountForUnreadInstallers(mgmt management.Cluster, options Options) ([]Cha
 	if !options.Limits.Active() {
 		return nil, nil
 	}
+	hasLedger := options.Approvals.Ledger != nil
+	if hasLedger && len(options.PrunedUnexamined)+len(options.UnreadWrappers) > 0 {
+		if err := options.Approvals.load(&gate.Input{New: mgmt.Written}); err != nil {
+			return nil, err
+		}
+	}
+
 	changes := lists.FilterMap(options.PrunedUnexamined, func(ref model.Reference) (Change, bool) {
 		entry := unreadInstallerChange(ref, "the sync may delete it, and with it what it has installed, which is unknown and may include pools")
 		entry.needed.request.How = "grant the role the verb get on its kind, or add the object to the dump, if either lacks it"
-		return entry, inventory.IsInstaller(ref.GroupKind)
+		return entry, mayHaveInstalledPools(entry.needed.request, options.Approvals)
 	})
-	if len(options.UnreadWrappers) == 0 || options.Approvals.Ledger == nil {
+	if !hasLedger {
 		return changes, nil
-	}
-
-	if err := options.Approvals.load(&gate.Input{New: mgmt.Written}); err != nil {
-		return nil, err
 	}
 	return append(changes, lists.FilterMap(options.UnreadWrappers, func(ref model.Reference) (Change, bool) {
 		entry := unreadInstallerChange(ref, "it cannot be read from the cluster, and its last approval is for content that this change removes, which may be a pool")
 		return entry, hasApprovalOfOtherContent(mgmt, entry.needed.request, options)
 	})...), nil
+}
+
+// mayHaveInstalledPools reports whether the removal of an object that cannot be read needs an approval. A preflight has
+// checked the earlier syncs, so a wrapper without any approval, such as an ordinary Policy, held no pool.
+func mayHaveInstalledPools(removal approvalRequest, approvals Approvals) bool {
+	kind := removal.Object.GroupKind()
+	isPreflight := approvals.EnforceWindows
+	if isPreflight && manifest.IsWrapper(kind) {
+		return len(approvals.Ledger.Entries(approval.UnitSubject(removal).ID, "")) > 0
+	}
+	return inventory.IsInstaller(kind)
 }
 
 // unreadInstallerChange asks for the approval that git gives to the removal of a unit.
