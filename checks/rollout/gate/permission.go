@@ -39,7 +39,9 @@ func DescribePool(r rollout.Rollout, actions ...model.Action) model.PoolChange {
 func (in *Input) PoolChange(r rollout.Rollout) model.PoolChange {
 	// Without both versions of the pool, a rollout cannot be told from a scale-down or a deletion.
 	lacksOneSide := in.Base == nil || in.UnrenderedUnit != nil && in.UnrenderedUnit(r) != nil
-	waitsForWindow := !in.Approval(r).Opens.IsZero()
+	// A preflight holds an approval back until its window opens, and a permission must not start the rollout earlier.
+	approval := in.Approval(r)
+	waitsForWindow := approval.Reason == "" && !approval.Opens.IsZero()
 	if lacksOneSide || waitsForWindow {
 		return model.PoolChange{}
 	}

@@ -54,24 +54,37 @@ func TestPermissionsAndTheLimitOnMachines(t *testing.T) {
 	}
 }
 
-// The verdict of each pool tells only of the permitted action.
-func TestAPermissionCoversNoFurtherHarm(t *testing.T) {
+func TestAPermissionMustCoverEachDefinitionOfAPool(t *testing.T) {
 	const first, second = "pools/a.yaml", "pools/b.yaml"
-	upgraded, emptied := textedit.All(hookPool, "v1.32.4", "v1.32.9"), textedit.All(hookPool, "replicas: 3", "replicas: 0")
-	twice := edits{first: hookPool, second: hookPool, "pools/template.yaml": hookTemplate}
-	for _, tc := range []struct {
-		name, actions string
-		files, change edits
-	}{
-		{name: "the second definition shrinks", actions: "replace", files: twice, change: edits{first: upgraded, second: emptied}},
-		{name: "the first definition shrinks", actions: "replace", files: twice, change: edits{first: emptied, second: upgraded}},
-		{name: "the second definition rolls", actions: "scale-down", files: twice, change: edits{first: emptied, second: upgraded}},
-		{name: "the first definition rolls", actions: "scale-down", files: twice, change: edits{first: upgraded, second: emptied}},
+	for kind, pool := range map[string]struct{ manifest, others, old, upgraded string }{
+		"MachineDeployment": {hookPool, hookTemplate, "v1.32.4", "v1.32.9"},
+		"NodePool":          {orchardPool, orchardCluster, "cores: 4", "cores: 8"},
 	} {
-		t.Run(tc.name, func(t *testing.T) {
-			enterHistory(t, prunedFolder.and(tc.files).and(permitting("rollout/*", "web", tc.actions)))
-			tc.change.write(t)
-			assert.Regexp(t, "error +rollout/not-", gateSince(t, "HEAD", 1))
+		rolled, emptied := textedit.All(pool.manifest, pool.old, pool.upgraded), textedit.All(pool.manifest, "replicas: 3", "replicas: 0")
+		for name, change := range map[string]edits{"the first rolls": {first: rolled, second: emptied}, "the second rolls": {first: emptied, second: rolled}} {
+			for _, action := range []string{"replace", "scale-down"} {
+				t.Run(kind+", "+name+", with "+action, func(t *testing.T) {
+					enterHistory(t, edits{first: pool.manifest, second: pool.manifest, "pools/others.yaml": pool.others}.and(permitting("rollout/*", "'*'", action)))
+					change.write(t)
+					assert.Contains(t, gateSince(t, "HEAD", 1), "rollout/not-")
+				})
+			}
+		}
+	}
+}
+
+// No Flux or Argo CD object shows whether the removed Cluster is pruned, so the verdict tells only of the rollout.
+func TestAPermissionToRollDoesNotCoverAPossibleDeletion(t *testing.T) {
+	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: shop, namespace: prod}, spec: {paused: false}}\n"
+	const ofCluster = "- {rule: rollout/*, object: {kind: Cluster}, actions: [delete], reason: agreed}\n"
+	for actions, code := range map[string]int{"replace": 1, "replace, delete": 0} {
+		t.Run(actions, func(t *testing.T) {
+			enterHistory(t, edits{
+				"pools/web.yaml": hookPool, "pools/template.yaml": hookTemplate, "pools/cluster.yaml": cluster,
+				".rollout-pin.yaml": "ignore:\n" + ofCluster + "- {rule: rollout/*, object: {name: web}, actions: [" + actions + "], reason: agreed}\n",
+			})
+			edits{"pools/web.yaml": textedit.All(hookPool, "v1.32.4", "v1.32.9"), "pools/cluster.yaml": ""}.write(t)
+			gateSince(t, "HEAD", code)
 		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -27,6 +28,9 @@ func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
 				found.add(pool, evaluated.mgmt.Scope.Folder, model.ActionDelete)
 			}
 		}
+		for _, r := range poolsThatAnyDefinitionMayRoll(evaluated) {
+			found.add(verdict.KeyOf(&r), evaluated.mgmt.Scope.Folder, model.ActionReplace)
+		}
 		for _, possible := range evaluated.alternatives.pools {
 			if r := possible.pool.Rollout; gatedHarmOf(possible.pool) != machinesStay {
 				found.add(verdict.KeyOf(r), evaluated.mgmt.Scope.Folder, gate.ActionsOf(*r)...)
@@ -34,6 +38,18 @@ func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
 		}
 	}
 	return found
+}
+
+// poolsThatAnyDefinitionMayRoll returns the shrinking pools that are defined several times, and may roll. If the first
+// definition has no replicas, the verdict counts no machine as replaced, although another definition may keep them all.
+func poolsThatAnyDefinitionMayRoll(evaluated mgmtResult) []rollout.Rollout {
+	copies := evaluated.mgmt.Desired.Copies()
+	if len(copies) == 0 {
+		return nil
+	}
+	return lists.Filter(evaluated.allPools(evaluated.mgmt.Desired, evaluated.mgmt.Base), func(r rollout.Rollout) bool {
+		return r.GatedScaleDown != nil && r.Rolls != rollout.No && len(copies[verdict.DefinitionOf(&r)]) > 1
+	})
 }
 
 // add also records the actions without the folder, because a verdict has one only if its name is ambiguous.
