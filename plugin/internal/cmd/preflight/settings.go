@@ -58,8 +58,8 @@ const (
 // permissionFlag is followed by the JSON of a permission, which is an entry of the setting ignore with actions.
 const permissionFlag = "--ignore="
 
-// settingsForJob returns the arguments that give the Job the limits and permissions of the settings, and a warning for each
-// other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
+// settingsForJob returns the arguments that give the Job the limits and permissions of the settings, and a warning
+// for each other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
 // whether the Job could have anything to download.
 func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func() bool) (args, warnings []string) {
 	permissions := loaded.Permissions()

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
 )
 
@@ -67,6 +68,9 @@ func rulePage(m model.Meta) []byte {
 	fmt.Fprintf(&b, "\n\nCommands that apply this rule: %s\n", strings.Join(lists.Map(m.RunsIn, codeSpan), ", "))
 	if gate.Enforces(m.ID) {
 		fmt.Fprintf(&b, "\nIf this rule stops your change, follow [My pull request is blocked](../../%s).\n", blockedGuide)
+	}
+	if m.ID == delivery.ScaleDownID {
+		fmt.Fprintf(&b, "\nIf a pool shrinks as a matter of routine, give it a [standing permission](../../%s).\n", permissionsGuide)
 	}
 	section := func(title, text string) { fmt.Fprintf(&b, "\n## %s\n\n%s\n", title, strings.TrimSpace(text)) }
 	section("Why", markdownText(m.Why))

@@ -14,10 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
 
 // blockedGuide is the page for an author whom the gate blocks.
 const blockedGuide = "guides/blocked.md"
+
+// permissionsGuide is the section of the manual about entries of the setting ignore that have actions.
+const permissionsGuide = "approvals.md#exempt-test-clusters"
 
 func ruleText(m model.Meta, style display.Style) []byte {
 	var b bytes.Buffer
@@ -36,6 +40,9 @@ func ruleText(m model.Meta, style display.Style) []byte {
 	paragraph("Fix", m.Fix)
 	if gate.Enforces(m.ID) {
 		paragraph("Guide", project.FileURL("docs/"+blockedGuide))
+	}
+	if m.ID == delivery.ScaleDownID {
+		paragraph("Guide", project.FileURL("docs/"+permissionsGuide))
 	}
 	exampleText(&b, "An example that fails", m.Fails, style)
 	exampleText(&b, "An example that passes", m.Passes, style)

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -33,7 +32,7 @@ var scaleDown = model.Meta{
 		"Turning on the autoscaler while the manifest keeps `replicas` gets the warning too, and needs no approval. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
 		"The annotation has no such effect on an AzureManagedMachinePool or on GCP. " +
-		"Suppressing this warning does not end the gate's block. To let a pool shrink without an approval, give it a standing permission: " + project.FileURL("docs/approvals.md") + "#exempt-test-clusters",
+		"Suppressing this warning does not end the gate's block. To let a pool shrink without an approval, give it a standing permission.",
 	Fix:    "Restore the old size, unless you want to delete these machines.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
