@@ -124,8 +124,9 @@ func TestDoctorComparesThePermissionsOfAFluxJob(t *testing.T) {
 	o.requireProblems(ofCheck("permissions", "settings lack", "delete"))
 
 	// A settings file that is mounted into the pod is another copy.
-	o.generate("flux", "--", "--config=/settings/job.yaml")
-	o.shell("", `sed -i.old -e '/^        volumeMounts:/a\
+	o.generate("flux")
+	o.shell("", `sed -i.old -e '/- --require-approval/a\
+        - --config=/settings/job.yaml' -e '/^        volumeMounts:/a\
         - {name: settings, mountPath: /settings}' -e '/^      volumes:/a\
       - {name: settings, configMap: {name: settings}}' rollout-pin/sharded/hook/job.yaml`)
 	recreateJob()

@@ -107,7 +107,7 @@ func (o *preflightInitOptions) completeJob(ctx context.Context, job *cobra.Comma
 		return fmt.Errorf("unexpected argument %q: only flags for the Job may follow --", rest[0])
 	}
 	if job.Flags().Changed("ignore") { // Otherwise, the Job would allow what CI blocks.
-		return errors.New("--ignore cannot follow --: " + permissionAdvice + "; to skip files, use the setting ignorePaths, and " + mountAdvice)
+		return errors.New("--ignore cannot follow --: " + permissionAdvice + "; to skip files, give the Job the setting ignorePaths with -- --config PATH")
 	}
 	if err := job.PreRunE(job, nil); err != nil {
 		return fmt.Errorf("flags after --: %w", err)
