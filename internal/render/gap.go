@@ -49,6 +49,9 @@ type Gap struct {
 	// poolNamespace is set for a pool or cluster without a usable name. It has a * for each unknown part.
 	poolNamespace string
 
+	// remote is set if a download is missing, and the advice is about that.
+	remote *RemoteError
+
 	kustomize kustomizeDetails
 	// possibleSources is set if the sources of ungenerated Applications can be listed.
 	possibleSources func() []PossibleSource

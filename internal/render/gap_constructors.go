@@ -62,32 +62,39 @@ func (e *RemoteError) Error() string {
 
 // advice says how the user can make the missing source or chart available.
 func (e *RemoteError) advice() string {
+	step, sourceFlag := e.remedies()
+	if sourceFlag == "" {
+		return step
+	}
+	return step + orGiveLocalCopy + sourceFlag
+}
+
+const orGiveLocalCopy = ", or give a local copy with "
+
+// remedies returns the best step, and the flag for a local copy if that is a further remedy.
+func (e *RemoteError) remedies() (step, sourceFlag string) {
+	if e.URL != "" {
+		sourceFlag = fetch.SourceFlag(e.URL)
+	}
 	dependency, lacksDependency := errors.AsType[*fetch.DependencyError](e.Err)
 	downloadsAreOff := errors.Is(e.Err, fetch.ErrDisabled)
 	switch {
 	case e.Remedy != "":
-		return e.Remedy
+		return e.Remedy, ""
 	case downloadsAreOff && lacksDependency:
-		return "give a copy of that dependency with " + fetch.SourceFlag(dependency.Repository) + ", or run with --fetch"
+		return "give a copy of that dependency with " + fetch.SourceFlag(dependency.Repository) + ", or run with --fetch", ""
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrUnusableTag):
-		return "the git tag of that version has no usable chart, so put the published archive (helm pull) into the folder that --source names, or run with --fetch"
+		return "the git tag of that version has no usable chart, so put the published archive (helm pull) into the folder that --source names, or run with --fetch", ""
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):
-		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
+		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch", ""
 	case downloadsAreOff:
-		return "run with --fetch to download what is missing" + e.orLocalCopy()
+		return "run with --fetch to download what is missing", sourceFlag
 	case errors.Is(e.Err, fetch.ErrHostNotAllowed):
-		return "allow the host with --fetch-allow"
+		return "allow the host with --fetch-allow", ""
 	case fetch.IsOutage(e.Err):
-		return "run the job again when the server is available" + e.orLocalCopy()
+		return "run the job again when the server is available", sourceFlag
 	}
-	return "check the URL, version and credentials of the download" + e.orLocalCopy()
-}
-
-func (e *RemoteError) orLocalCopy() string {
-	if e.URL == "" {
-		return ""
-	}
-	return ", or give a local copy with " + fetch.SourceFlag(e.URL)
+	return "check the URL, version and credentials of the download", sourceFlag
 }
 
 // UnavailableGap describes a source or chart that could not be downloaded.
@@ -104,6 +111,7 @@ func UnavailableGap(err error) Gap {
 	gap.Detail = remote.Detail
 	gap.Name = remote.Name
 	gap.Err = remote.Err
+	gap.remote = remote
 	gap.Advice.MayBeUnrelated = true
 	return gap
 }

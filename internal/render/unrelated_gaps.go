@@ -112,13 +112,18 @@ func (n *node) isSeparatePart(gap *Gap) bool {
 // addUnrelatedAdvice proposes the flag for the missing part if possible, since the rest of the unit may
 // have pools. Otherwise it proposes it for the whole unit.
 func (gap *Gap) addUnrelatedAdvice(u *Unit) {
-	partIsMissing := !gap.LeavesOutputUsable() // otherwise it is rendered, with some unreadable input
-	restIsRendered := gap.kustomize.omitted || len(u.Objects) > 0
-	if gap.Name != "" && partIsMissing && restIsRendered {
+	if gap.isNamedPartOf(u) {
 		gap.Advice.proposeUnrelated("unrendered part")
 	} else {
 		gap.Advice.proposeUnrelated(kindName(u.ID))
 	}
+}
+
+// isNamedPartOf reports whether --unrelated can name a missing part of an otherwise rendered unit.
+func (gap *Gap) isNamedPartOf(u *Unit) bool {
+	partIsMissing := !gap.LeavesOutputUsable() // otherwise it is rendered, with some unreadable input
+	restIsRendered := gap.kustomize.omitted || len(u.Objects) > 0
+	return gap.Name != "" && partIsMissing && restIsRendered
 }
 
 // rejectUnrelated ends the exclusion of a gap, and replaces the proposal of --unrelated by note.

@@ -33,6 +33,13 @@ func (u *Unit) HiddenReaders() HiddenReaders {
 	return slices.Max(append(lists.Map(u.Gaps, u.readersIn), NoHiddenReaders))
 }
 
+// SourcesWithHiddenReaders lists those of the unit's missing sources that have a given likelihood of a reader.
+func (u *Unit) SourcesWithHiddenReaders(likelihood HiddenReaders) []MissingSource {
+	return lists.FilterMap(u.Gaps, func(gap Gap) (MissingSource, bool) {
+		return MissingSource{Unit: u, Gap: gap}, u.readersIn(gap) == likelihood
+	})
+}
+
 func (u *Unit) readersIn(gap Gap) HiddenReaders {
 	switch {
 	case u.NotApplied, gap.Excluded, gap.Extent != AnyObjects, gap.Cause != Unavailable:

@@ -50,15 +50,14 @@ func (outcome CheckOutcome) obstacles(parent string, mask func(string) string) (
 	if manifestErr, ok := errors.AsType[*manifest.Error](outcome.Err); ok {
 		return []obstacle{{file: fileName(manifestErr.File)}}
 	}
-	for _, g := range outcome.Unrendered {
-		if g.Blocks() {
-			found = append(found, obstacle{
-				unit: mask(g.Unit.String()), file: fileName(g.File), download: downloadProblemOf(g.Gap), unrelatedGlobs: unrelatedGlobs(g.Unit.Unit, g.Gap),
-			})
-		}
+	for _, part := range outcome.blockingParts() {
+		found = append(found, obstacle{
+			unit: mask(part.Unit.String()), file: fileName(part.Gap.File), download: downloadProblemOf(part.Gap), unrelatedGlobs: unrelatedGlobs(part.Unit, part.Gap),
+		})
 	}
 	for _, f := range outcome.Failing {
-		if !slices.ContainsFunc(outcome.Unrendered, func(g evaluate.Gap) bool { return g.Causes(f) }) {
+		isForUnrenderedPart := len(outcome.MissingSources[f.About]) > 0 || slices.ContainsFunc(outcome.Unrendered, func(g evaluate.Gap) bool { return g.Causes(f) })
+		if !isForUnrenderedPart {
 			found = append(found, obstacle{file: fileName(f.File)})
 		}
 	}

@@ -157,10 +157,10 @@ func TestNoCommitCanRepairItsBase(t *testing.T) {
 func TestAProposedGlobIsValidAndMatchesItsName(t *testing.T) {
 	for _, name := range []string{"apps/${appName}", "a}b", "a]b", "[a", "{a,b}", `a\b`, "a*?"} {
 		t.Run(name, func(t *testing.T) {
-			matches, err := doublestar.Match(globEscaper.Replace(name), name)
+			matches, err := doublestar.Match(render.EscapeGlob(name), name)
 			require.NoError(t, err)
 			assert.True(t, matches)
-			assert.True(t, doublestar.ValidatePattern(globEscaper.Replace(name)))
+			assert.True(t, doublestar.ValidatePattern(render.EscapeGlob(name)))
 		})
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -19,12 +20,14 @@ type CheckOutcome struct {
 	Err error
 	// Verdict says what the commit does to machines, without whether the run passes.
 	Verdict string
-	// Rolls is true if a pool is certain to be replaced or deleted.
+	// Rolls is true if a pool is certain to be replaced or deleted, or the gate stops its scale-down.
 	Rolls bool
 	// Failing are the findings that fail the run.
 	Failing []*model.Finding
 	// Unrendered are the charts, Kustomizations and the like that could not be rendered in full.
 	Unrendered []evaluate.Gap
+	// MissingSources may read an edited ConfigMap or Secret. The key is the field About of its finding.
+	MissingSources map[string][]render.MissingSource
 	// ClusterctlTemplates is a set of file names.
 	ClusterctlTemplates map[string]bool
 	// NotEvaluated says why the effect on some pools is unknown.
@@ -68,7 +71,7 @@ func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
 }
 
 func (outcome CheckOutcome) result() Result {
-	needsDownload := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
+	needsDownload := func(s render.MissingSource) bool { return errors.Is(s.Gap.Err, fetch.ErrDisabled) }
 	switch {
 	case outcome.Err != nil:
 		return Invalid
@@ -78,10 +81,22 @@ func (outcome CheckOutcome) result() Result {
 		return Rolls
 	case slices.ContainsFunc(outcome.Failing, isCertain):
 		return Invalid
-	case slices.ContainsFunc(outcome.Unrendered, needsDownload):
+	case slices.ContainsFunc(outcome.blockingParts(), needsDownload):
 		return NeedsDownload
 	}
 	return NotKnown
+}
+
+// blockingParts lists what could not be rendered and blocks the commit, by itself or as the possible reader of an edit.
+func (outcome CheckOutcome) blockingParts() []render.MissingSource {
+	var parts []render.MissingSource
+	for _, g := range lists.Filter(outcome.Unrendered, evaluate.Gap.Blocks) {
+		parts = append(parts, render.MissingSource{Unit: g.Unit.Unit, Gap: g.Gap})
+	}
+	for _, f := range outcome.Failing {
+		parts = append(parts, outcome.MissingSources[f.About]...)
+	}
+	return parts
 }
 
 func isUnknownEffect(f *model.Finding) bool { return f.Rule == gate.NotKnownID }

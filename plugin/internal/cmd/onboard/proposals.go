@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -68,11 +67,11 @@ func unrelatedGlobs(u *render.Unit, missing render.Gap) []string {
 	}
 	switch {
 	case u.Definition != nil: // A Flux or Argo CD object defines the unit.
-		return append(globs, globEscaper.Replace(u.Key()))
+		return append(globs, render.EscapeGlob(u.Key()))
 	case u.Name != ".":
-		globs = append(globs, globEscaper.Replace(u.Name))
+		globs = append(globs, render.EscapeGlob(u.Name))
 	}
-	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
+	return append(globs, render.EscapeGlob(u.Kind+"/"+u.Name))
 }
 
 // mayCreateMachines guesses from names and Helm values, since there is no output to look at.
@@ -101,5 +100,3 @@ func proposedGlob(u *render.Unit, missing render.Gap, all []*render.Unit) string
 	}
 	return ""
 }
-
-var globEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "]", `\]`, "{", `\{`, "}", `\}`)

@@ -80,6 +80,7 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 		outcome.Err = fmt.Errorf("a rule failed; run `check --base-ref %s` on this commit for details", ShortID(commit.Parent))
 	case cli.ExitFindings:
 		outcome.Failing = lists.Filter(doc.Findings(), r.output.ReportContext().Fails)
+		outcome.MissingSources = result.Evaluation.SourcesWithHiddenReaders()
 	case cli.ExitIncomplete:
 		outcome.Incomplete = true
 	}
@@ -87,7 +88,10 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 }
 
 func rollsMachines(doc *check.Check) bool {
-	return slices.ContainsFunc(verdict.Join(doc.Rollouts, doc.NodePools), func(p verdict.Pool) bool { return p.Rolls == rollout.Yes })
+	return slices.ContainsFunc(verdict.Join(doc.Rollouts, doc.NodePools), func(p verdict.Pool) bool {
+		scalesDown := p.GatedScaleDown != nil && p.GatedScaleDown.To != nil // Without a readable size, the effect is unknown.
+		return p.Rolls == rollout.Yes || scalesDown
+	})
 }
 
 func (r *replayer) survey(ctx context.Context) (Survey, error) {

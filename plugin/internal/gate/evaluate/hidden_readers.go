@@ -12,48 +12,78 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// whyReaderMayBeHidden says how a unit that was not rendered may read a ConfigMap or Secret, or returns "". Suppose
+// hiddenReaders says where a reader of a ConfigMap or Secret may be. The zero value means nowhere.
+type hiddenReaders struct {
+	why string
+	// sources must all be supplied or excused before the edit of the object passes.
+	sources []render.MissingSource
+}
+
+// findHiddenReaders finds the sources that were not rendered, and may read a ConfigMap or Secret. Suppose
 // that a Kustomization applies a second repository, which was not downloaded. A HelmRelease there may take its
 // machineDeployments from a ConfigMap here. In the Kustomization's own namespace, where Flux looks for the variables
 // of its children, any key counts.
-func (r *relations) whyReaderMayBeHidden(c *objectChange) string {
+func (r *relations) findHiddenReaders(c *objectChange) hiddenReaders {
 	o := c.object()
 	if !r.mayHidePools || !c.isKnownChangeOfData(r.baseIsPlain) || manifest.IsApproval(o) {
-		return ""
+		return hiddenReaders{}
 	}
 	candidates := r.possibleReadersOf(o, render.LikelyReaders)
-	if len(candidates) == 0 {
-		return r.whyAddOnMayRead(c)
-	}
-	if render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
-		return describeMachineKeys(candidates[0])
+	if len(candidates) == 0 || render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
+		sources := append(missingSourcesOf(candidates, render.LikelyReaders), r.addOnsThatMayRead(c, candidates)...)
+		return describeHiddenReaders("its keys suggest machines, and its reader may be in ", sources)
 	}
 
-	i := slices.IndexFunc(candidates, func(u *target.Unit) bool {
+	if c.action == created || c.mayEqualStored() || isTypedSecret(o) {
+		return hiddenReaders{}
+	}
+	inNamespace := lists.Filter(candidates, func(u *target.Unit) bool {
 		return u.IsControllerManaged() && u.Definition.GroupKind() == manifest.Kustomization && u.Namespace == o.Namespace
 	})
-	if i < 0 || c.action == created || c.mayEqualStored() || isTypedSecret(o) {
-		return ""
-	}
-	return "it may hold variables or values for the objects of " + candidates[i].String() + ", which was not rendered"
+	return describeHiddenReaders("it may hold variables or values for the objects of ", missingSourcesOf(inNamespace, render.LikelyReaders))
 }
 
-// whyAddOnMayRead is whyReaderMayBeHidden for the charts that may be add-ons. They count only for an object whose keys
-// suggest machines, and that nothing visible reads.
-func (r *relations) whyAddOnMayRead(c *objectChange) string {
-	charts := r.unitsByHiddenReaders()[render.UnlikelyReaders]
-	if len(charts) == 0 || c.mayEqualStored() || !render.EditsMachineValues(charts[0].Graph().Parse, c.old, c.new) {
-		return ""
+// addOnsThatMayRead lists the missing charts that may be add-ons, including those in the units with likely readers. They
+// count only for an object whose keys suggest machines, and that nothing visible reads.
+func (r *relations) addOnsThatMayRead(c *objectChange, withLikelyReaders []*target.Unit) []render.MissingSource {
+	units := slices.Concat(withLikelyReaders, r.unitsByHiddenReaders()[render.UnlikelyReaders])
+	if len(units) == 0 || c.mayEqualStored() || !render.EditsMachineValues(units[0].Graph().Parse, c.old, c.new) {
+		return nil
 	}
-	charts = r.possibleReadersOf(c.object(), render.UnlikelyReaders)
-	if len(charts) == 0 || r.readers().isReadByRendering(c.object()) {
-		return ""
+	units = slices.Concat(withLikelyReaders, r.possibleReadersOf(c.object(), render.UnlikelyReaders))
+	if len(units) == 0 || r.readers().isReadByRendering(c.object()) {
+		return nil
 	}
-	return describeMachineKeys(charts[0])
+	return missingSourcesOf(units, render.UnlikelyReaders)
 }
 
-func describeMachineKeys(reader *target.Unit) string {
-	return "its keys suggest machines, and its reader may be in " + reader.String() + ", which was not rendered"
+func missingSourcesOf(units []*target.Unit, likelihood render.HiddenReaders) []render.MissingSource {
+	return lists.FlatMap(units, func(u *target.Unit) []render.MissingSource { return u.SourcesWithHiddenReaders(likelihood) })
+}
+
+// describeHiddenReaders ends a reason with the units that lack the sources.
+func describeHiddenReaders(reason string, sources []render.MissingSource) hiddenReaders {
+	units := lists.Distinct(lists.Map(sources, func(s render.MissingSource) string { return s.Unit.String() }))
+	switch len(units) {
+	case 0:
+		return hiddenReaders{}
+	case 1:
+		return hiddenReaders{why: reason + units[0] + ", which was not rendered", sources: sources}
+	}
+	return hiddenReaders{why: reason + lists.JoinAtMost(units, 3) + ", which were not rendered", sources: sources}
+}
+
+// SourcesWithHiddenReaders returns the missing sources that block each edited ConfigMap or Secret. The key is the field
+// About of the gate's finding.
+func (r *Result) SourcesWithHiddenReaders() map[string][]render.MissingSource {
+	sources := map[string][]render.MissingSource{}
+	for _, c := range r.Changes {
+		if c.dataChange != nil && c.needed != nil {
+			digest := c.needed.request.Digest
+			sources[digest] = append(sources[digest], c.dataChange.missingSources...)
+		}
+	}
+	return sources
 }
 
 // possibleReadersOf lists the units that may hide a reader of an object. It is empty for an object of a workload.

@@ -40,6 +40,8 @@ type objectChange struct {
 	role       kinds.Role
 	relation   relation
 	whyRelated string
+	// missingSources may read an object whose relation is possibleInput.
+	missingSources []render.MissingSource
 	// isUnknownPart is true if a pool or Cluster refers to the object, but no rule reads the fields of its kind.
 	isUnknownPart bool
 	// renderedBy is a rendered HelmRelease or the like that takes its values or its source from the object.

@@ -98,7 +98,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 // nor for a field of a Cluster whose effect no rule knows.
 func (c *objectChange) advice() model.Advice {
 	if c.relation == possibleInput {
-		return model.Advise("supply the missing source with --fetch and its login, or with --source URL=PATH")
+		return model.Advise(render.AdviseOnSources(c.missingSources))
 	}
 	if c.role == kinds.NodeManager && c.action == created && c.base == partialBase {
 		return model.AdviseOrReview("if the object already exists, add it to the base")

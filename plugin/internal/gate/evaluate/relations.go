@@ -95,7 +95,7 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	if c.relation != noRelation {
 		return
 	}
-	hiddenReader := r.whyReaderMayBeHidden(c)
+	hidden := r.findHiddenReaders(c)
 	if link, found := findInput(r.unrenderedInputs, ref, kinds.SecretOf(o)); found {
 		c.relation = indirectInput
 		c.whyRelated = "this object is an input of " + link.unit + ", which was not rendered"
@@ -103,15 +103,15 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	} else if values, found := r.findPossibleCopy(c); found {
 		c.relation = indirectInput
 		c.whyRelated = values.reader.String() + " reads " + values.Kind + " " + values.Name + ", which is not in the input and may be a copy of this object"
-	} else if link, found := findInput(r.renderedInputs(), ref); found && hiddenReader == "" {
+	} else if link, found := findInput(r.renderedInputs(), ref); found && len(hidden.sources) == 0 {
 		c.renderedBy = link.unit // It needs no relation, because that release's output shows the effect.
 	} else {
-		r.classifyByContent(c, hiddenReader)
+		r.classifyByContent(c, hidden)
 	}
 }
 
-// classifyByContent is for an object whose effect no known reader shows. hiddenReader says why it may have another.
-func (r *relations) classifyByContent(c *objectChange, hiddenReader string) {
+// classifyByContent is for an object whose effect no known reader shows. hidden says where it may have another.
+func (r *relations) classifyByContent(c *objectChange, hidden hiddenReaders) {
 	switch {
 	case c.isWrapper(r.baseIsPlain):
 		c.relation = embedsManifests
@@ -121,8 +121,8 @@ func (r *relations) classifyByContent(c *objectChange, hiddenReader string) {
 		c.whyRelated = "the objects that it installed are unknown"
 	case c.coverage == verdictInput && kinds.SecretOf(c.object()).GroupKind == manifest.Secret:
 		c.renderedBy = "a MachinePool" // It has the user data, and the pool's verdict shows the effect.
-	case hiddenReader != "":
-		c.relation, c.whyRelated = possibleInput, hiddenReader
+	case len(hidden.sources) > 0:
+		c.relation, c.whyRelated, c.missingSources = possibleInput, hidden.why, hidden.sources
 	case c.editsEmbeddedRelease(r.baseIsPlain):
 		c.relation = embedsRelease
 		c.whyRelated = "its data has a Flux or Argo CD object whose values suggest machines"
