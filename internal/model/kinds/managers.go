@@ -70,5 +70,12 @@ func managerOf(gk model.GroupKind) manager {
 
 func managerRole(gk model.GroupKind) Role { return managerOf(gk).role }
 
+// IsKindOfPoolsToo reports whether a node manager's kind has the name of one of Cluster API, HyperShift or a product, as
+// Karpenter's NodePool and Hive's MachinePool do.
+func IsKindOfPoolsToo(kind string) bool {
+	isOfProduct := slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && slices.Contains(m.kinds, kind) })
+	return isOfProduct || MaySelectMachineKind("", kind)
+}
+
 // Manager names the controller of a Product or NodeManager kind, and is empty for others.
 func Manager(gk model.GroupKind) string { return managerOf(gk).name }

@@ -38,7 +38,8 @@ func (req *Request) namesForApprove(change *pipeline.Change, evaluation *evaluat
 
 	// An unchanged release can be the cause too, as when it has the NodePools of an edited HostedCluster.
 	hasOtherCause := slices.ContainsFunc(unknown, func(f model.Finding) bool {
-		return !reportsPossibleDeletion(f) && !isAboutDeletedObject(f, change) && !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
+		isSeenWithAnyCharts := reportsPossibleDeletion(f) || isAboutDeletedObject(f, change) || req.isAboutOtherManager(f)
+		return !isSeenWithAnyCharts && !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
 	})
 	if all := req.quotedUnitNames(missing); hasOtherCause && (req.Policy.options.Fetch || len(all)-len(names) <= maxUnchangedNames) {
 		names = all
@@ -56,6 +57,11 @@ func (req *Request) namesForApprove(change *pipeline.Change, evaluation *evaluat
 // reportsPossibleDeletion is true for a pool that may be pruned, which approve sees with any charts.
 func reportsPossibleDeletion(f model.Finding) bool {
 	return f.Fix != nil && slices.ContainsFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyKeepPool })
+}
+
+// isAboutOtherManager is true for an object such as Karpenter's NodePool, which is judged without any other.
+func (req *Request) isAboutOtherManager(f model.Finding) bool {
+	return f.Object != nil && req.Policy.machineKinds.IsOfOtherManager(f.Object.Reference().GroupKind)
 }
 
 // isAboutDeletedObject is true for an object such as the AWSCluster that remains of a deleted Cluster. It is false

@@ -149,10 +149,11 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	rollouts.Gaps = append(rollouts.Gaps, req.unreadInput(compared, evaluation)...)
 	doc.AddCoverage(req.coverageRecord(rollouts, dryRunCoverage(evaluation), drains, extra.coverage))
 
-	// Suppressions need all findings, and the approve commands need the suppressions.
+	// Suppressions need all findings, and the advice and approve commands need the suppressions.
 	if err := req.applySuppressions(doc, compared.change, extra); err != nil {
 		return Result{}, err
 	}
+	req.adviseSuppressions(doc.Findings())
 	req.addGateNotes(doc, compared, evaluation)
 	req.Source.finish(req, doc, compared, evaluation)
 

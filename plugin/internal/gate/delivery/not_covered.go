@@ -20,7 +20,7 @@ var notCovered = model.Meta{
 		"The plugin does not know those rules, so its verdict says nothing about the nodes that these tools manage. " +
 		"Under a gate, a change that may reach a running node gets the error rollout/not-known instead, and needs an approval. " +
 		"The warning remains for a new pool or cluster, for an edit of Karpenter's `limits` or `weight`, and if the base is the live cluster, from which these objects are not read.",
-	Fix:    "Read the documentation of the tool that manages these nodes to find out which nodes the change replaces. To require an approval for such changes, use --base-ref with --require-approval.",
+	Fix:    "Read the documentation of the tool that manages these nodes to find out which nodes the change replaces.",
 	Source: "our own: a gate says what it leaves out",
 	Fails:  nodeClassExample("al2023@v20250601"),
 	Passes: nodeClassExample("al2023@v20250101"),
