@@ -119,7 +119,7 @@ func (o *Object) unsetVariablesNote() NotEvaluated {
 		if p.isUnknownChartValue() {
 			return NotEvaluated{
 				ID: "opaque-value", Object: o.Ref(), Because: p.Field + " depends on an input of its chart that is unknown",
-				How: "pass the objects that the chart looks up with --lookup, or " + RenderAdvice,
+				How: RealValuesAdvice, // The note about the release names --lookup if that would help.
 			}
 		}
 		if p.leavesFieldUnknown() {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
@@ -228,6 +229,9 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 func (u *unknownMarker) addMark(o *render.Object, mark render.Opaque, causes partial.Causes) {
 	mark.Reason = u.reason(causes)
 	mark.Remedy = u.valuesRemedy(causes)
+	if u.staysUnanswered(causes) {
+		mark.Remedy = model.ReviewAdvice
+	}
 	if causes.Has(partial.Lookup) {
 		// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
 		o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })

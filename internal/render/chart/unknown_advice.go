@@ -45,6 +45,8 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	switch {
 	case exceedsLookupLimit(u.out, calls): // --lookup would not answer them either.
 		return render.Advice{Remedy: model.AdviseReview().FollowedBy(", or let the chart look up one list instead of each object")}
+	case u.staysUnanswered(causes):
+		return render.Advice{Remedy: model.AdviseReview(), MayBeUnrelated: true}
 	case len(commands) > 0:
 		return render.Advice{Remedy: model.Advise("save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup")}
 	case causes.Sources == partial.Capability:
@@ -55,6 +57,12 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 		return render.Advice{Remedy: model.Advise(model.RealValuesAdvice), MayBeUnrelated: true}
 	}
 	return render.Advice{Remedy: model.AdviseReview(), MayBeUnrelated: true}
+}
+
+// staysUnanswered reports whether a `lookup` among the causes would have no answer with --lookup either.
+func (u *unknownMarker) staysUnanswered(causes partial.Causes) bool {
+	calls := causes.CallsIn(u.rendered.Unanswered)
+	return slices.ContainsFunc(calls, isSecret) || exceedsLookupLimit(u.out, calls)
 }
 
 // untracedAdvice is for a release whose unknown values the evaluator could not follow. With fewer of

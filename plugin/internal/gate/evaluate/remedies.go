@@ -47,7 +47,8 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []r
 		if f.Rule != gate.NotKnownID || f.Object == nil || f.Fix == nil {
 			continue
 		}
-		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" {
+		// The finding already offers the approval that follows a review.
+		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" && remedy != model.ReviewAdvice {
 			f.Fix = model.PrependRemedy(f.Fix, remedy)
 		}
 		if remedy := deletionRemedies[f.Object.Reference()]; remedy.Text != "" {
