@@ -107,18 +107,35 @@ func (s *Snapshot) Choose(objects ...*Object) *Snapshot {
 
 // ConflictAdvice tells the user how to check an object that has conflicting copies.
 func ConflictAdvice(o *Object, others []*Object) string {
-	for _, other := range others {
-		if one, another, ok := DivergingFolders(o, other); ok {
-			return "the definitions seem to belong to two environments; check one environment at a time, " + shell.Command("with -f %s and with -f %s", one, another)
-		}
-	}
 	if len(others) == 0 {
 		return "check one folder at a time"
 	}
-	if one, another := o.Origin.Unit, others[0].Origin.Unit; one != "" && another != "" && one != another {
-		return "let only one of " + unitTitle(one) + " and " + unitTitle(another) + " apply it, or give their objects different names"
+	for _, other := range others {
+		if advice := adviceForTwoUnits(o, other); advice != "" {
+			return advice
+		}
+		if one, another, ok := DivergingFolders(o, other); ok {
+			return "the definitions seem to belong to two environments; " + checkSeparately(one, another)
+		}
 	}
 	return "keep only one of the definitions"
+}
+
+// adviceForTwoUnits is for copies that different Flux or Argo CD objects apply to the same destination, as after a
+// cluster's values file was copied. Checking them separately would hide that conflict. It returns "" for other copies.
+func adviceForTwoUnits(a, b *Object) string {
+	if a.Origin.Unit == "" || b.Origin.Unit == "" || a.Origin.Unit == b.Origin.Unit {
+		return ""
+	}
+	advice := "let only one of " + unitTitle(a.Origin.Unit) + " and " + unitTitle(b.Origin.Unit) + " apply it, or give their objects different names"
+	if one, another, ok := DivergingFolders(a, b); ok && a.Origin.By != b.Origin.By {
+		advice += "; only if they run in different management clusters, " + checkSeparately(one, another)
+	}
+	return advice
+}
+
+func checkSeparately(one, another string) string {
+	return "check one environment at a time, " + shell.Command("with -f %s and with -f %s", one, another)
 }
 
 // unitTitle turns the Origin.Unit "Kustomization/flux-system/shop" into "Kustomization flux-system/shop".

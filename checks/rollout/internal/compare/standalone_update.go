@@ -42,7 +42,7 @@ func (p *pool) compareWithController(change *standaloneChange) outcome {
 		result = unknown(model.NotEvaluated{
 			ID:      "rollout-base",
 			Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(),
-			How:     "correct the object in --base",
+			How:     model.ReviewAdvice + ", or correct the object in the base if that is a file",
 		})
 	case reasons.Replace != "":
 		result = replaces(rolloutStrategy(change.newData()), causes)

@@ -8,11 +8,12 @@ import (
 )
 
 // Label names the pool within its Cluster: "control plane", or the name of its topology entry or object.
+// A control plane whose Cluster is unknown has only the name of its object.
 func (r Rollout) Label() string {
 	switch {
 	case r.Pool != "":
 		return r.Pool
-	case r.IsControlPlane():
+	case r.IsControlPlane() && r.Cluster != "":
 		return "control plane"
 	}
 	return r.Name

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
 // unknownText returns the clause of the verdict that says what could not be evaluated, such as "38 pools
@@ -43,7 +42,10 @@ func (v *Verdict) unknownPartsText() string {
 		subjects = poolSubjects(pools, "")
 	}
 	if changes := v.unknown.changes; len(changes) > 0 {
-		subjects = append(subjects, display.SomeOf(changes, 1, evaluate.Change.Title))
+		subjects = append(subjects, display.Clean(changes[0].Title()))
+		if others := len(changes) - 1; others > 0 {
+			subjects = append(subjects, display.Count(others, "other change"))
+		}
 	}
 	if len(v.unknown.unrenderedUnits) == 0 {
 		return display.JoinNonEmpty(", ", poolsClause, notEvaluatedText(subjects, ""))
