@@ -54,7 +54,7 @@ func TestRemovedControlPlanesOfAnyProvider(t *testing.T) {
 func TestLabels(t *testing.T) {
 	for want, r := range map[string]Rollout{
 		"md-0": {Kind: "MachineDeployment", Name: "prod-md-0", Pool: "md-0"}, "prod-md-0": {Kind: "MachineDeployment", Name: "prod-md-0"},
-		"control plane": {Kind: "KubeadmControlPlane", Name: "prod"},
+		"control plane": {Kind: "KubeadmControlPlane", Cluster: "prod", Name: "prod-cp"}, "prod-cp": {Kind: "KubeadmControlPlane", Name: "prod-cp"},
 	} {
 		assert.Equal(t, want, r.Label())
 	}

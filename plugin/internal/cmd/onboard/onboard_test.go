@@ -16,6 +16,7 @@ import (
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -25,7 +26,7 @@ import (
 
 func TestResult(t *testing.T) {
 	unknown, refused := &model.Finding{Rule: gate.NotKnownID}, &model.Finding{Rule: "admission/refused"}
-	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
+	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}, Unit: &target.Unit{}}
 	harmless := offline
 	harmless.Passes = true
 	for name, test := range map[string]struct {
