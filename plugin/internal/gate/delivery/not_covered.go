@@ -19,7 +19,7 @@ var notCovered = model.Meta{
 	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener, Crossplane and the ClusterCurator of Advanced Cluster Management replace or restart nodes by their own rules. " +
 		"The plugin does not know those rules, so its verdict says nothing about the nodes that these tools manage. " +
 		"Under a gate, a change that may reach a running node gets the error rollout/not-known instead, and needs an approval. " +
-		"The warning remains for a new pool or cluster, for an edit of Karpenter's `limits` or `weight`, and if the base is the live cluster, from which these objects are not read.",
+		"The warning remains for a new pool or cluster, and if the base is the live cluster, from which these objects are not read.",
 	Fix:    "Read the documentation of the tool that manages these nodes to find out which nodes the change replaces.",
 	Source: "our own: a gate says what it leaves out",
 	Fails:  nodeClassExample("al2023@v20250601"),
