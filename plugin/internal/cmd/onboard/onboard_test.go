@@ -151,8 +151,8 @@ func TestNoCommitCanRepairItsBase(t *testing.T) {
 		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Unrendered: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next
 	}
-	assert.Equal(t, "repair the file", next(evaluate.Gap{}))
-	assert.Contains(t, next(evaluate.Gap{InBase: true}), approveAdvice)
+	assert.Equal(t, "repair the file", next(evaluate.Gap{Unit: &target.Unit{}}))
+	assert.Contains(t, next(evaluate.Gap{Unit: &target.Unit{}, InBase: true}), approveAdvice)
 }
 
 func TestAProposedGlobIsValidAndMatchesItsName(t *testing.T) {
