@@ -16,6 +16,7 @@ import (
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -25,7 +26,7 @@ import (
 
 func TestResult(t *testing.T) {
 	unknown, refused := &model.Finding{Rule: gate.NotKnownID}, &model.Finding{Rule: "admission/refused"}
-	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
+	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}, Unit: &target.Unit{}}
 	harmless := offline
 	harmless.Passes = true
 	for name, test := range map[string]struct {
@@ -150,17 +151,17 @@ func TestNoCommitCanRepairItsBase(t *testing.T) {
 		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Unrendered: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next
 	}
-	assert.Equal(t, "repair the file", next(evaluate.Gap{}))
-	assert.Contains(t, next(evaluate.Gap{InBase: true}), approveAdvice)
+	assert.Equal(t, "repair the file", next(evaluate.Gap{Unit: &target.Unit{}}))
+	assert.Contains(t, next(evaluate.Gap{Unit: &target.Unit{}, InBase: true}), approveAdvice)
 }
 
 func TestAProposedGlobIsValidAndMatchesItsName(t *testing.T) {
 	for _, name := range []string{"apps/${appName}", "a}b", "a]b", "[a", "{a,b}", `a\b`, "a*?"} {
 		t.Run(name, func(t *testing.T) {
-			matches, err := doublestar.Match(globEscaper.Replace(name), name)
+			matches, err := doublestar.Match(render.EscapeGlob(name), name)
 			require.NoError(t, err)
 			assert.True(t, matches)
-			assert.True(t, doublestar.ValidatePattern(globEscaper.Replace(name)))
+			assert.True(t, doublestar.ValidatePattern(render.EscapeGlob(name)))
 		})
 	}
 }
