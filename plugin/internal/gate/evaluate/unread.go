@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -40,7 +41,9 @@ type scriptInputDetector struct {
 	machineKinds kinds.Set
 	// baseHasMachines and headHasMachines say whether anything rendered from that revision has some.
 	baseHasMachines, headHasMachines func() bool
-	charts                           func() []machineChart
+	// baseHasOtherManagers says whether the base delivers an object of another node manager, such as Karpenter.
+	baseHasOtherManagers func() bool
+	charts               func() []machineChart
 	// valuesOfUninstalledCharts are the files that are known to fit a chart which no release installs.
 	valuesOfUninstalledCharts func() map[string]bool
 	unreferencedValuesFiles   func() []string
@@ -53,6 +56,7 @@ func newScriptInputDetector(change *pipeline.Change, machineKinds []kinds.Link) 
 		machineKinds:              machineKinds,
 		baseHasMachines:           sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, machineKinds) }),
 		headHasMachines:           sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, machineKinds) }),
+		baseHasOtherManagers:      sync.OnceValue(func() bool { return deliversOtherManagers(change.Units.Base) }),
 		charts:                    sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
 		valuesOfUninstalledCharts: sync.OnceValue(func() map[string]bool { return findValuesOfUninstalledCharts(change) }),
 		unreferencedValuesFiles:   sync.OnceValue(change.UnreadValues),
@@ -192,8 +196,22 @@ func (d scriptInputDetector) mayBeOnlyMachineSource(file pipeline.ChangedFile) b
 		return false
 	case !file.InBase() && d.headHasMachines():
 		return false // The file arrives together with the first rendered pools.
+	case d.baseHasOtherManagers() && !hasMachineKey(file):
+		return false // Those objects explain why the repository has a gate.
 	}
 	return file.ChangesValues()
+}
+
+func hasMachineKey(file pipeline.ChangedFile) bool {
+	before, after := file.Manifests()
+	return slices.ContainsFunc([]*manifest.File{before, after}, func(f *manifest.File) bool { return f != nil && len(render.MachineKeysOf(f.Document())) > 0 })
+}
+
+// deliversOtherManagers leaves out the charts that a script may install, as deliversMachines does.
+func deliversOtherManagers(units []*target.Unit) bool {
+	return slices.ContainsFunc(units, func(u *target.Unit) bool {
+		return !u.IsDeclared() && !u.HasOnlyOtherManagers() && u.ReachesOtherManager()
+	})
 }
 
 func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
