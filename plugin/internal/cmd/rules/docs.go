@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 )
 
 // Pages renders the pages of docs/rules, keyed by path: one for each rule, and the index README.md.

@@ -26,8 +26,8 @@ var scaleDown = model.Meta{
 	Title: "A scale-down has a larger effect than you may expect",
 	Why: "An ordinary scale-down passes the gate. This rule warns about five risky cases, in which the gate counts the machines as deleted, unless you set `gateScaleDown: false`. A pool with zero replicas runs no pods. " +
 		"If a pool loses more than half of its machines, and more than five, the new size may be a typing error. A smaller control plane tolerates fewer failures. " +
-		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
-		"Only a cluster shows the size of an autoscaled pool, so between git revisions any lower maximum counts, and so does a higher `replicas` below the maximum. " +
+		"An autoscaling maximum below the current size can shrink the pool at once, and counts if the pool may lose that many machines, or all. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
+		"Only a cluster shows the size of an autoscaled pool, so between git revisions the old maximum stands for it, and a higher `replicas` below the maximum counts too. " +
 		"An upgrade of a HelmRelease can write an unchanged `replicas` again, which gets this warning, but needs no approval in CI. " +
 		"Turning on the autoscaler while the manifest keeps `replicas` gets the warning too, and needs no approval. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +

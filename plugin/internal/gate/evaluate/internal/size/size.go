@@ -3,8 +3,8 @@
 //
 // Scaling down passes the gate, with these exceptions:
 //
-//   - Scaling to zero, losing most of a large pool, shrinking a control plane, a lower maximum that the pool
-//     may exceed, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. Unless
+//   - Scaling to zero, losing most of a large pool, shrinking a control plane, a maximum that may cost most of
+//     a large pool, or adding or changing the replicas of an autoscaled pool: warns rollout/scale-down. Unless
 //     gateScaleDown is false, it also fails as a deletion.
 //   - Upgrading a HelmRelease that writes the replicas of an autoscaled pool: only warns.
 //   - Turning on the autoscaler beside replicas: only warns.
