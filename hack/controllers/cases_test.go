@@ -38,6 +38,7 @@ func TestControllers(t *testing.T) {
 	t.Run("gate", p.testGate)
 	t.Run("changes", p.testChanges)
 	t.Run("handover", p.testHandoverToAutoscaler)
+	t.Run("pace", p.testPace)
 	t.Run("wait", p.testWait)
 	t.Run("waves", p.testWaves)
 }

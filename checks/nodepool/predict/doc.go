@@ -71,6 +71,8 @@ type Change struct {
 	Machines *int `json:"machines,omitempty"`
 	// ScaledDown is how many machines a smaller size removes. That does not count as a rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
+	// Pace is how many machines the rollout takes at once: see rollout.Rollout.
+	Pace poolspec.Pace `json:"pace,omitzero"`
 	// GatedScaleDown is set if the setting gateScaleDown makes the gate count a lower size as a deletion.
 	GatedScaleDown *poolspec.ScaleDown `json:"-"`
 	// Inputs are the other objects on which the verdict depends, before or after the change.

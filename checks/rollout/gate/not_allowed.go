@@ -24,11 +24,7 @@ var notAllowed = Rule{Meta: model.Meta{
 			continue
 		}
 
-		detail := outcomeSuffix(r) + ", which the gate forbids (noRollout or --no-rollout)"
-		if in.RequireApproval {
-			detail = outcomeSuffix(r) + " without a valid approval"
-		}
-		detail += causeSentence(r)
+		detail := outcomeSuffix(r) + in.forbiddenSuffix(rollout.PaceSuffixOf(r)) + causeSentence(r)
 
 		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
 		f := in.refusalFinding(r, text, model.Remedy{Kind: model.RemedyRevert, Text: "revert the change"})
@@ -42,6 +38,17 @@ var notAllowed = Rule{Meta: model.Meta{
 		out.Report(f)
 	}
 }}
+
+// forbiddenSuffix says why the gate blocks a rollout. The pace is empty, or a text such as ", all at once".
+func (in *Input) forbiddenSuffix(pace string) string {
+	switch {
+	case !in.RequireApproval:
+		return pace + ", which the gate forbids (noRollout or --no-rollout)"
+	case pace != "":
+		return pace + ", without a valid approval"
+	}
+	return " without a valid approval"
+}
 
 // causeSentence names the cause of a rollout or deletion in a sentence of its own, so that it does not
 // read as the reason for the refusal. It returns "" if no cause is known.

@@ -57,6 +57,8 @@ type Rollout struct {
 	Most int `json:"-"`
 	// ScaledDown is how many machines a lower size removes. That is no rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
+	// Pace is how many machines the rollout takes at once. It is zero if nothing rolls, or if that is unknown.
+	Pace poolspec.Pace `json:"pace,omitzero"`
 	// GatedScaleDown is set if the setting gateScaleDown makes the gate count a lower size as a deletion.
 	GatedScaleDown *poolspec.ScaleDown `json:"-"`
 	// Inputs are the other objects, old or new, that the verdict depends on.
@@ -112,6 +114,9 @@ type Rollout struct {
 
 // Replaces reports whether the change replaces machines, now or at a set time.
 func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
+
+// MayRoll reports whether machines are or may be replaced or updated, now or later. A deletion does not count.
+func (r Rollout) MayRoll() bool { return (r.Replaces() || r.Rolls == Unknown) && r.How != Deleted }
 
 // IsControlPlane reports whether the verdict is about a control plane.
 func (r Rollout) IsControlPlane() bool { return kinds.NamedLikeControlPlane(r.Kind) }

@@ -134,6 +134,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	result.Merge(warnings)
 	pools, warnings = withIntermediateScaleDowns(mgmt, intermediateScaleDowns, pools)
 	result.Merge(warnings)
+	result.Merge(addPaces(mgmt, sizes, locator, pools))
 
 	// All causes are known now. The rest only finds their positions in the files.
 	for _, p := range pools {

@@ -60,7 +60,7 @@ func (g classGroup) rolloutText() string {
 	text := display.Count(len(g.clusters), "Cluster")
 	switch {
 	case len(pools) > 0:
-		text += ", " + machineCountText(pools) + " in " + display.Count(len(pools), "pool") + " roll"
+		text += ", " + machineCountText(pools) + " in " + display.Count(len(pools), "pool") + " roll" + PaceSuffix(pools)
 	case len(controlPlanes) > 0:
 		text += ", no pool rolls"
 	case len(later)+len(unknown)+len(refused) == 0:

@@ -5,9 +5,12 @@ import (
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Mermaid draws a flowchart of what rolls in each Cluster: the steps of an upgrade, with one node for
@@ -55,7 +58,7 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 		if text := s.WhyNotPlanned(); text != "" {
 			g.addNode(text, nil, dashedNode)
 		}
-		g.addSteps(*s.Change)
+		g.addSteps(*s.Change, s.PoolsWithAnswer(rollout.Yes))
 	}
 	g.addPoolsOutsidePlan(s)
 	if g.nodeCount == nodesBefore {
@@ -78,7 +81,7 @@ func (g *planGraph) addPoolsOutsidePlan(s ClusterSummary) {
 		if AnswerOf(cause.pools[0]) == Deleted {
 			verb = "delete "
 		}
-		g.addNode(verb+PoolList(cause.pools, false)+": "+cause.edit.summary, nil, plainNode)
+		g.addNode(verb+PoolList(cause.pools, false)+PaceSuffix(cause.pools)+": "+cause.edit.summary, nil, plainNode)
 	}
 	if unknown := s.PoolsWithAnswer(rollout.Unknown); len(unknown) > 0 {
 		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, dashedNode)
@@ -87,7 +90,7 @@ func (g *planGraph) addPoolsOutsidePlan(s ClusterSummary) {
 
 // addSteps connects the steps of the upgrade plan. A parallel step has the same predecessors as the
 // step before it.
-func (g *planGraph) addSteps(c CheckedCluster) {
+func (g *planGraph) addSteps(c CheckedCluster, rolling []rollout.Rollout) {
 	var predecessors, lastNodes []string
 	controlPlaneVersion := c.Present()
 	for _, s := range c.Steps() {
@@ -100,10 +103,11 @@ func (g *planGraph) addSteps(c CheckedCluster) {
 			continue
 		}
 		prefix, suffix := actionText(s)
-		for _, batches := range [][][]string{s.MachineDeployments, s.MachinePools} {
-			if len(batches) > 0 {
-				lastNodes = append(lastNodes, g.addBatches(prefix, suffix, batches, predecessors))
-			}
+		if len(s.MachineDeployments) > 0 {
+			lastNodes = append(lastNodes, g.addBatches(prefix, suffix, s.MachineDeployments, rolling, predecessors))
+		}
+		if len(s.MachinePools) > 0 { // Their providers decide the pace.
+			lastNodes = append(lastNodes, g.addBatches(prefix, suffix, s.MachinePools, nil, predecessors))
 		}
 	}
 	if c.stalled() != "" {
@@ -123,18 +127,23 @@ func actionText(s plan.Step) (prefix, suffix string) {
 }
 
 // addBatches adds a chain of nodes, one for each batch of pools, and returns the name of the last node.
-func (g *planGraph) addBatches(prefix, suffix string, batches [][]string, from []string) string {
+func (g *planGraph) addBatches(prefix, suffix string, batches [][]string, rolling []rollout.Rollout, from []string) string {
 	omitted := 0
 	if len(batches) > maxListed+1 {
 		batches, omitted = batches[:maxListed], len(batches)-maxListed
 	}
 	for _, batch := range batches {
-		from = []string{g.addNode(prefix+batchText(batch)+suffix, from, plainNode)}
+		from = []string{g.addNode(prefix+batchText(batch)+suffix+PaceSuffix(deploymentsNamed(batch, rolling)), from, plainNode)}
 	}
 	if omitted > 0 {
 		from = []string{g.addNode(prefix+strconv.Itoa(omitted)+" more, one after the other"+suffix, from, plainNode)}
 	}
 	return from[0]
+}
+
+func deploymentsNamed(names []string, pools []rollout.Rollout) []rollout.Rollout {
+	named := sets.New(names...)
+	return lists.Filter(pools, func(r rollout.Rollout) bool { return r.Kind == "MachineDeployment" && named.Has(r.Pool) })
 }
 
 // addNode adds a node with an arrow from each node in from, and returns its name.

@@ -86,15 +86,15 @@ func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 		if n.Machines != nil {
 			size = display.Count(*n.Machines, "machine")
 		}
-		return "rolls " + size + " (" + n.How + ")"
+		return "rolls " + size + rollout.PaceSuffixOf(*pool.Rollout) + " (" + n.How + ")"
 	case isCreated(n):
 		return "is created"
 	case n.Rolls == nodepool.No:
 		return "does not roll" + proviso
 	case n.How == rollout.Replace, n.How == rollout.InPlace:
-		return "may roll (" + n.How + ")"
+		return "may roll" + rollout.PaceSuffixOf(*pool.Rollout) + " (" + n.How + ")"
 	}
-	return "may roll"
+	return "may roll" + rollout.PaceSuffixOf(*pool.Rollout)
 }
 
 // isCreated is false for a new NodePool that is refused, or whose effect is unknown.

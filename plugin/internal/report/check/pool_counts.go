@@ -129,6 +129,16 @@ func machineCountText(list []rollout.Rollout) string {
 	return display.Count(n, "machine")
 }
 
+// PaceSuffix returns a text such as ", all at once in web", or "" for the usual strategy.
+func PaceSuffix(list []rollout.Rollout) string {
+	return rollout.PaceSuffix(list, func(r rollout.Rollout) string {
+		if len(groupPools(list, OwnerName)) == 1 {
+			return display.Clean(r.Label())
+		}
+		return display.Clean(nameAmong(r, list))
+	})
+}
+
 // UpdateExtensionCaveat returns a suffix if an extension may update any of the pools in place.
 func UpdateExtensionCaveat(list []rollout.Rollout) string {
 	if slices.ContainsFunc(list, func(r rollout.Rollout) bool { return r.How == rollout.ReplaceUnlessUpdated }) {

@@ -36,12 +36,12 @@ func (s Section) Title() string {
 		return "Scale-down: " + PoolCountText(s.Pools)
 	}
 	if s.omittedCauses > 0 {
-		return s.heading + " for " + display.Count(s.omittedCauses, "more cause") + ": " + MachinesAndPoolsText(s.Pools) + " (--limit 0 lists all)"
+		return s.heading + " for " + display.Count(s.omittedCauses, "more cause") + ": " + MachinesAndPoolsText(s.Pools) + PaceSuffix(s.Pools) + " (--limit 0 lists all)"
 	}
 	if AnswerOf(s.Pools[0]) == rollout.Refused { // The number of machines may be the very edit that is refused.
 		return "Unchanged, because the change is refused: " + PoolCountText(s.Pools)
 	}
-	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
+	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + PaceSuffix(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }
 
 // Facts returns the lines of a section: the edits, their effect on the machine templates, the pools, and

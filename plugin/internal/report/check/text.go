@@ -104,7 +104,7 @@ func writePoolsByCause(p *display.Page, pending pendingApprovals, label string, 
 		if areEmpty(pools) {
 			size = emptyPoolsText(pools)
 		}
-		head := p.Yellow(label+size) + UpdateExtensionCaveat(pools)
+		head := p.Yellow(label+size+PaceSuffix(pools)) + UpdateExtensionCaveat(pools)
 		if isUnpruned(pools[0]) {
 			head += ", though that is unlikely"
 		}
@@ -119,7 +119,7 @@ func writePoolsByCause(p *display.Page, pending pendingApprovals, label string, 
 
 func writeUnknownPools(p *display.Page, pending pendingApprovals, list []rollout.Rollout) {
 	for _, cause := range sharedCausesOf(list) {
-		writePoolLine(p, "unknown whether it rolls", cause.pools)
+		writePoolLine(p, "unknown whether it rolls"+PaceSuffix(cause.pools), cause.pools)
 		writeCause(p, pending, cause)
 	}
 }

@@ -111,7 +111,7 @@ func clusterRow(cluster check.ClusterSummary) (row string, isAffected bool) {
 	slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return check.HarmRank(a...) - check.HarmRank(b...) })
 
 	lines := lists.Map(groups, func(same []rollout.Rollout) string {
-		return escapeAndMask(check.OutcomeHeading(same[0]) + ": " + check.PoolList(same, true))
+		return escapeAndMask(check.OutcomeHeading(same[0]) + check.PaceSuffix(same) + ": " + check.PoolList(same, true))
 	})
 	if steps := cluster.NumberedSteps(); len(steps) > 1 {
 		lines = append(lines, escapeAndClip("In this order: "+strings.Join(steps, "; ")))

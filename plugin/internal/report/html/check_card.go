@@ -53,7 +53,7 @@ func newCheckCard(i int, s check.ClusterSummary) checkCard {
 		if style.answer == rollout.No {
 			text += s.Proviso // " as far as is known", if input is missing
 		} else if len(matching) > 0 {
-			effects = append(effects, text+": "+check.MachinesAndPoolsText(matching))
+			effects = append(effects, text+": "+check.MachinesAndPoolsText(matching)+check.PaceSuffix(matching))
 		}
 		for _, r := range matching {
 			card.Rows = append(card.Rows, newCheckRow(r, style.tone, text))
@@ -90,6 +90,6 @@ func newCheckRow(r rollout.Rollout, tone, answer string) checkRow {
 	if r.How == rollout.OnDelete {
 		row.Answer += " when you delete the machines"
 	}
-	row.Answer += check.UpdateExtensionCaveat([]rollout.Rollout{r})
+	row.Answer += rollout.PaceSuffixOf(r) + check.UpdateExtensionCaveat([]rollout.Rollout{r})
 	return row
 }
