@@ -102,7 +102,7 @@ test-helm-controller: build
 HISTORIES ?= 6
 laws:
 	go test ./plugin/e2e/check -run '^TestHistory' -timeout 120m -args -history-seed $(SEED) -histories $(HISTORIES) -pull-requests 100
-	go test ./plugin/e2e/cases -run '^TestLaw' -timeout 120m -args -seed $(SEED) -law-cases 0
+	go test ./plugin/e2e/cases -run '^TestLaw' -timeout 120m -args -seed $(SEED) -all-cases
 	ROLLOUT_PIN_SAMPLE=all go test ./plugin/e2e/parity -skip '^TestIntegration' -timeout 120m
 
 # Clusters that are like others get the answer that each gets alone, from any seed:

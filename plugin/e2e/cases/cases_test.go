@@ -40,7 +40,7 @@ func TestCases(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	pending := readPending(t)
+	pending := readReasons(t, "pending.txt")
 
 	selected := 0
 	t.Cleanup(func() {
@@ -154,21 +154,20 @@ func agreesWithChangedOnly(first request, want answer) error {
 	return err
 }
 
-// readPending reads the cases whose feature is not there yet, with the reason:
-// one a line, "#" starts a comment.
-func readPending(t *testing.T) map[string]string {
-	text, err := os.ReadFile(filepath.Join(root, "pending.txt"))
+// readReasons reads a list beside the cases. Each line has a name and then a reason, and "#" starts a comment.
+func readReasons(t *testing.T, file string) map[string]string {
+	text, err := os.ReadFile(filepath.Join(root, file))
 	require.NoError(t, err)
-	pending := map[string]string{}
+	reasons := map[string]string{}
 	for line := range strings.Lines(string(text)) {
 		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
 			continue
 		}
 		name, reason, _ := strings.Cut(line, " ")
-		require.NotEmpty(t, strings.TrimSpace(reason), "pending.txt: %s lacks a reason", name)
-		pending[name] = strings.TrimSpace(reason)
+		require.NotEmpty(t, strings.TrimSpace(reason), "%s: %s lacks a reason", file, name)
+		reasons[name] = strings.TrimSpace(reason)
 	}
-	return pending
+	return reasons
 }
 
 // Any rule or mistake could cause a failing exit code.

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -26,8 +25,6 @@ import (
 
 // This file runs the gate on the pull requests that the laws derive from a case.
 
-var lawSample = flag.Int("law-cases", 8, "how many cases each law of the gate draws; 0 takes all")
-
 const lawSettings = ".rollout-pin.yaml"
 
 // lawCase is a case that compares two revisions.
@@ -37,36 +34,38 @@ type lawCase struct {
 	before, after revisionFiles
 	// inputFlags tell the plugin what to read. The laws set the gate's own flags.
 	inputFlags []string
-	trials     *atomic.Int64
+	// whyExcepted is set if the case is known to break the law.
+	whyExcepted      string
+	trials, breaches *atomic.Int64
 }
 
-// testLaw checks a law on a seeded sample, and on the named cases, which are known to need the law.
+// testLaw checks a law on the selected cases, and on the named ones, which are known to need the law.
 func testLaw(t *testing.T, law func(lawCase), named ...string) {
-	testLawOnSample(t, *lawSample, law, named...)
-}
-
-// testLawOnSample is testLaw with a sample of the given size. The size 0 takes all cases.
-func testLawOnSample(t *testing.T, size int, law func(lawCase), named ...string) {
 	all := shuffledLawCases(t, fmt.Sprint(*seed))
-	for _, name := range named {
+	exceptions := exceptionsOf(t)
+	for _, name := range slices.AppendSeq(slices.Clone(named), maps.Keys(exceptions)) {
 		require.True(t, slices.ContainsFunc(all, func(c casetest.Case) bool { return c.Name == name }), "no case %s", name)
 	}
 
 	var total atomic.Int64
 	t.Cleanup(func() { t.Logf("%d trials", total.Load()) })
-	for i, found := range all {
-		isNamed := slices.Contains(named, found.Name)
-		if size > 0 && i >= sweep.Size(size) && !isNamed {
+	for _, found := range all {
+		isNamed, whyExcepted := slices.Contains(named, found.Name), exceptions[found.Name]
+		if !isNamed && whyExcepted == "" && !isSelectedForLaws(found) {
 			continue
 		}
 		t.Run(found.Name, func(t *testing.T) {
 			t.Parallel()
 			c := readLawCase(t, found)
+			c.whyExcepted = whyExcepted
 			// This also runs if the law skips the case.
 			defer func() {
 				total.Add(c.trials.Load())
 				if isNamed {
 					assert.Positive(t, c.trials.Load(), "the law no longer applies to this case")
+				}
+				if whyExcepted != "" && *seed == seedOfExceptions {
+					assert.Positive(t, c.breaches.Load(), "the law holds, so remove the case from %s", exceptionsFile)
 				}
 			}()
 			law(c)
@@ -92,7 +91,7 @@ func baseRefArgs(c casetest.Case) []string {
 
 func readLawCase(t *testing.T, found casetest.Case) lawCase {
 	c := lawCase{
-		t: t, name: found.Name, trials: new(atomic.Int64),
+		t: t, name: found.Name, trials: new(atomic.Int64), breaches: new(atomic.Int64),
 		before: readFiles(t, filepath.Join(found.Dir, "before")),
 		after:  readFiles(t, filepath.Join(found.Dir, "after")),
 
@@ -127,8 +126,14 @@ func inputFlagsOf(found casetest.Case) []string {
 func (c lawCase) expect(holds bool, format string, args ...any) {
 	c.t.Helper()
 	c.trials.Add(1)
-	if !holds {
+	if holds {
+		return
+	}
+	c.breaches.Add(1)
+	if c.whyExcepted == "" {
 		c.t.Errorf(format, args...)
+	} else {
+		c.t.Logf("a listed exception (%s): %s", c.whyExcepted, fmt.Sprintf(format, args...))
 	}
 }
 
@@ -187,6 +192,11 @@ func (a gateAnswer) isFinal() bool {
 
 func (a gateAnswer) blocksReplacement() bool {
 	return slices.ContainsFunc(a.replaced, func(name string) bool { return slices.Contains(a.unapproved, name) })
+}
+
+// onlyDeletes reports whether the deletion of pools is all that needs an approval.
+func (a gateAnswer) onlyDeletes() bool {
+	return len(a.deleted) > 0 && len(a.replaced) == 0 && len(a.unapproved) == len(a.deleted)
 }
 
 func (a gateAnswer) mentions(text string) bool { return bytes.Contains(a.Stdout, []byte(text)) }

@@ -53,11 +53,8 @@ func (trial contextTrial) flipsHeads() bool { return trial.random.IntN(2) == 0 }
 
 func (trial contextTrial) choose(names ...string) string { return names[trial.random.IntN(len(names))] }
 
-// contextSampleFactor enlarges the sample of -law-cases, because a context needs only one run of the gate.
-const contextSampleFactor = 16
-
 func testContext(t *testing.T, inContext lawContext, named ...string) {
-	testLawOnSample(t, *lawSample*contextSampleFactor, func(c lawCase) {
+	testLaw(t, func(c lawCase) {
 		original := c.check(c.before, c.after)
 		if original.Code != 1 || len(original.unapproved) == 0 {
 			c.t.Skip("the change needs no approval")

@@ -3,6 +3,7 @@ package cases
 import (
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -116,6 +117,7 @@ func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 
 func TestLawApprovalCoversOnlyWhatWasReported(t *testing.T) {
 	testLaw(t, func(c lawCase) {
+		c.skipIfItBringsAnApproval()
 		if len(c.check(c.before, c.after).unapproved) == 0 {
 			return
 		}
@@ -127,6 +129,15 @@ func TestLawApprovalCoversOnlyWhatWasReported(t *testing.T) {
 		noPools := c.before.withoutKinds(anyPool)
 		c.expectRestUnapproved("remove the pools, then the cluster", noPools, noPools.withoutKinds(anyCluster))
 	}, "np-size-dropped")
+}
+
+// skipIfItBringsAnApproval skips a case whose next commit would overwrite the approval that a law has just made.
+func (c lawCase) skipIfItBringsAnApproval() {
+	for _, name := range differingFiles(c.before, c.after) {
+		if c.after.has(name) && strings.HasPrefix(path.Base(name), "approval-") {
+			c.t.Skip("the change brings its own approval")
+		}
+	}
 }
 
 // expectRestUnapproved approves the first commit of a pull request, and then adds a commit that needs its own approval.
@@ -146,7 +157,10 @@ func (c lawCase) expectRestUnapproved(trial string, first, whole revisionFiles) 
 		// Nothing applies the folder that a removed Kustomization leaves behind.
 		return wasShownAsDeleted || isOnlyInFirstCommit || strings.HasPrefix(subject, "Kustomize/")
 	})
-	if len(rest) == 0 || len(c.check(c.before, whole).unapproved) == 0 {
+	needed := c.check(c.before, whole)
+	// The finding about a removed pool has only its kind as the subject, so the names above do not match it.
+	deletesTheSame := shown.onlyDeletes() && needed.onlyDeletes() && slices.Equal(shown.deleted, needed.deleted)
+	if len(rest) == 0 || len(needed.unapproved) == 0 || deletesTheSame {
 		return
 	}
 	head := whole.withEditsBetween(first, c.approveAll(c.before, first))
@@ -203,6 +217,7 @@ var (
 
 func TestLawApprovedCommitsPassTogether(t *testing.T) {
 	testLaw(t, func(c lawCase) {
+		c.skipIfItBringsAnApproval()
 		whole := c.check(c.before, c.after)
 		if !slices.Contains(whole.errors, "rollout/not-allowed") {
 			return

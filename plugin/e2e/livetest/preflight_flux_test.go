@@ -156,9 +156,14 @@ func TestDoctorNamesWhatAReleasedRoleLacks(t *testing.T) {
 	o.put(namespaces("flux", "tenant") + shardedFlux)
 	o.install("flux")
 
-	o.put(strings.ReplaceAll(string(released), "rollout-pin.flux-system.clusters", role))
-	namesMissingKind := func() bool {
-		return slices.ContainsFunc(o.doctor(o.admin).results["problem"], ofCheck("rbac", "machinehealthchecks").matches)
+	namesAsMissing := func(resource string) bool {
+		return slices.ContainsFunc(o.doctor(o.admin).results["problem"], ofCheck("rbac", resource).matches)
 	}
-	require.Eventually(t, namesMissingKind, patience, 100*time.Millisecond)
+
+	o.patch("", "clusterrole/"+role, `{"rules": []}`)
+	require.Eventually(t, func() bool { return namesAsMissing("machinedeployments") }, patience, 100*time.Millisecond)
+
+	o.put(strings.ReplaceAll(string(released), "rollout-pin.flux-system.clusters", role))
+	lacksOnlyNewerKinds := func() bool { return namesAsMissing("machinehealthchecks") && !namesAsMissing("machinedeployments") }
+	require.Eventually(t, lacksOnlyNewerKinds, patience, 100*time.Millisecond)
 }
