@@ -2,12 +2,10 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
 	"path"
-	"path/filepath"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/clonedir"
@@ -59,76 +57,4 @@ func (c clones) open(repo string) (string, error) {
 	}
 	_, err = git(dir, "remote", "set-url", "origin", "https://github.com/"+repo)
 	return dir, err
-}
-
-// source is a copy for --source.
-type source struct {
-	dir  string
-	urls []string
-	// tip is the newest commit of a git source, and "" for a repository of charts.
-	tip string
-}
-
-func (c clones) openSources(list string) ([]source, error) {
-	rows, err := readTable(list)
-	if err != nil {
-		return nil, err
-	}
-
-	var sources []source
-	for _, row := range rows {
-		s, err := c.openSource(row["repo"], row["used as"])
-		if err != nil {
-			fmt.Printf("without the source %s: %v\n", row["repo"], err)
-			continue
-		}
-		s.urls = strings.Fields(row["urls"])
-		sources = append(sources, s)
-	}
-	return sources, nil
-}
-
-func (c clones) openSource(repo, use string) (s source, err error) {
-	if s.dir, err = c.open(repo); err != nil {
-		return s, err
-	}
-
-	switch use {
-	case "git source":
-		s.tip, err = git(s.dir, "rev-parse", "HEAD")
-	case "published archives":
-		pages, _ := git(s.dir, "rev-parse", "--verify", "origin/gh-pages") // some publish their default branch
-		_, err = git(s.dir, "checkout", "--force", cmp.Or(pages, "HEAD"))
-	default:
-		s.dir = filepath.Join(s.dir, ".git")
-	}
-	return s, err
-}
-
-// flagsAt checks out a git source as it was at a time, and returns the flags for any source.
-func (s source) flagsAt(date string) ([]string, error) {
-	if s.tip != "" {
-		id, err := git(s.dir, "rev-list", "-1", "--first-parent", "--before", date, s.tip)
-		if err != nil || id == "" {
-			return nil, err
-		}
-		if _, err := git(s.dir, "checkout", "--force", id); err != nil {
-			return nil, err
-		}
-	}
-
-	var flags []string
-	for _, url := range s.urls {
-		flags = append(flags, "--source", url+"="+s.dir)
-	}
-	return flags, nil
-}
-
-// mayServe saves the checkout of a git source that neither side of a commit names.
-func (s source) mayServe(dir string) bool {
-	if s.tip == "" {
-		return true
-	}
-	_, err := git(dir, "grep", "--quiet", "--ignore-case", "--fixed-strings", path.Base(s.urls[0]), "HEAD", "HEAD^")
-	return err == nil
 }

@@ -114,7 +114,7 @@ func (r *replayer) runAt(dir, id string, args []string) (answer, error) {
 		if !s.mayServe(dir) {
 			continue
 		}
-		flags, err := s.flagsAt(date)
+		flags, err := s.flagsFor(dir, date)
 		if err != nil {
 			return answer{}, err
 		}

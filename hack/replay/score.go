@@ -28,7 +28,7 @@ const (
 	right result = "right"
 	// unknown is blocked only for lack of a verdict.
 	unknown result = "unknown"
-	// unsafe passes, although it rolls, is refused or breaks a build.
+	// unsafe passes, although it rolls, shrinks a pool in a risky way, is refused or breaks a build.
 	unsafe result = "unsafe"
 	// wrong is any other mismatch, such as a false rollout.
 	wrong result = "wrong"
@@ -39,7 +39,7 @@ const (
 )
 
 func isHarmless(truth string) bool {
-	return !slices.Contains([]string{"rolls", "refused", "broken"}, truth)
+	return !slices.Contains([]string{"rolls", "shrinks", "refused", "broken"}, truth)
 }
 
 func score(truth string, got answer) result {
@@ -53,6 +53,8 @@ func score(truth string, got answer) result {
 	case got.exitCode != 1:
 		return failed
 	case truth == "rolls" && slices.Contains(slices.Concat(got.Rollouts, got.NodePools), verdict{Rolls: "yes"}):
+		return right
+	case truth == "shrinks" && slices.ContainsFunc(got.Findings, func(f finding) bool { return f.Rule == "rollout/scale-down" }):
 		return right
 	case truth == "refused" && got.hasErrorBeside("rollout/not-known", "rollout/not-allowed"):
 		return right
