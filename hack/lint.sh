@@ -16,7 +16,7 @@ status=0
 
 echo "==> Linting format and workflows"
 if git ls-files -z '*.go' | xargs -0 gofmt -l | grep .; then status=1; fi
-"$actionlint" .github/workflows/*.yml gitops/ci/rollouts.yml || status=$?
+"$actionlint" .github/workflows/*.yml gitops/ci/rollouts.yml gitops/ci/approve.yml || status=$?
 
 echo "==> Linting the main module"
 # Older tests predate these three linters. All others see every line.

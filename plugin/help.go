@@ -144,7 +144,7 @@ func groupFlags(cmd *cobra.Command) []flagGroup {
 		for _, g := range changeFlagGroups {
 			group := flagGroup{title: g.title + " options"}
 			for _, name := range g.names {
-				if f := local.Lookup(name); f != nil && !slices.Contains(listed, name) {
+				if f := local.Lookup(name); f != nil && !f.Hidden && !slices.Contains(listed, name) {
 					group.flags = append(group.flags, f)
 				}
 			}

@@ -18,6 +18,9 @@ inputs:
   comment:
     description: Whether to post the report as a comment on the pull request, and update that comment on later runs. The job needs write permission for pull-requests.
     default: "false"
+  approve:
+    description: Whether the comment on a blocked pull request has a box that a reviewer can tick to approve the change. This needs the workflow approve.yml, which commits the approval. Otherwise, the comment has the files to paste.
+    default: "false"
   repository:
     description: The URL of the git repository to install the plugin from. The default is the repository of this action.
   version:
@@ -116,6 +119,7 @@ runs:
       CHANGED_ONLY: ${{ inputs.changed-only }}
       FETCH: ${{ inputs.fetch }}
       COMMENTS: ${{ inputs.comment == 'true' && github.event.pull_request.head.repo.full_name == github.repository }}
+      OFFER_FORM: ${{ inputs.approve == 'true' && 'box' || 'paste' }}
       PULL_REQUEST: ${{ github.event.pull_request.number }}
       BRANCH: ${{ github.event.pull_request.head.ref }}
       BRANCH_COMMIT: ${{ github.event.pull_request.head.sha }}
@@ -144,7 +148,7 @@ runs:
         mv "$RUNNER_TEMP/open.sarif" rollout-pin.sarif
       fi
       if [[ $COMMENTS == true && $status == 1 ]]; then
-        bash "$GITHUB_ACTION_PATH/approve-in-browser.sh" "$RUNNER_TEMP/rollout-pin.json" "$report" "${flags[@]}" $ARGS ||
+        bash "$GITHUB_ACTION_PATH/offer.sh" "$OFFER_FORM" "Pull request $PULL_REQUEST" "$RUNNER_TEMP/rollout-pin.json" "$report" "${flags[@]}" $ARGS ||
           echo "No approval in the browser: the step failed."
       fi
       exit "$status"

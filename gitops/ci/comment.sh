@@ -11,22 +11,32 @@ trap 'rm -rf "$work"' EXIT
 printf 'Authorization: Bearer %s\nContent-Type: application/json\n' "$TOKEN" >"$work/headers"
 api() { curl -fsS --max-time 60 -H "@$work/headers" "$@"; }
 
-method=POST url=$issues/$PULL_REQUEST/comments
-for page in $(seq 50); do
-  api -o "$work/page" "$url?per_page=100&page=$page"
-  # Anyone can copy the marker, so the author counts too.
-  id=$(jq --arg marker "$marker" 'first(.[] | select(.user.login == "github-actions[bot]" and (.body | startswith($marker))) | .id)' "$work/page")
-  if [ -n "$id" ]; then
-    method=PATCH url=$issues/comments/$id
-    break
-  fi
-  [ "$(jq length "$work/page")" = 100 ] || break
-done
-
 {
   echo "$marker"
   # A failed run must not leave the previous verdict standing.
   if [ -s "$1" ]; then cat "$1"; else echo "**rollout-pin could not check this commit.** See the job log."; fi
-  # The comment is edited in place, so its position does not tell which push it is about.
+  # The comment is usually edited in place, so its position does not tell which push it is about.
   if [ -n "${BRANCH_COMMIT:-}" ]; then printf '\n<sub>Checked commit %s.</sub>\n' "$BRANCH_COMMIT"; fi
-} | jq -Rs '{body: .[:65536]}' | api -X "$method" --data-binary @- -o /dev/null "$url"
+} | jq -Rs '{body: .[:65536]}' >"$work/new"
+send() { api -X "$1" --data-binary "@$work/new" -o /dev/null "$2"; }
+
+id=
+for page in $(seq 50); do
+  api -o "$work/page" "$issues/$PULL_REQUEST/comments?per_page=100&page=$page"
+  # Anyone can copy the marker, so the author counts too.
+  jq --arg marker "$marker" 'first(.[] | select(.user.login == "github-actions[bot]" and (.body | startswith($marker))))' "$work/page" >"$work/old"
+  id=$(jq .id "$work/old")
+  [[ -z $id && $(jq length "$work/page") == 100 ]] || break
+done
+
+unticked() { jq -r .body "$1" | tr -d '\r' | sed 's/^- \[[xX]\] /- [ ] /'; }
+
+if [ -z "$id" ]; then
+  send POST "$issues/$PULL_REQUEST/comments"
+elif ! grep -qs '^<!-- rollout-pin-offer ' "$1"; then
+  send PATCH "$issues/comments/$id"
+elif [ "$(unticked "$work/old")" != "$(unticked "$work/new")" ]; then
+  # A reviewer may have the old comment open. A tick there must not approve an offer that they have not seen.
+  api -X DELETE -o /dev/null "$issues/comments/$id"
+  send POST "$issues/$PULL_REQUEST/comments"
+fi # The same offer stays as it is, so that a repeated run takes back no tick.

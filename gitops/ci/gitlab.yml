@@ -73,8 +73,18 @@
     # VERSION may name a release that lacks this flag.
     if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then ARGS="--changed-only $ARGS"; fi
     set -f # globs in ARGS are meant for the plugin
-    kubectl-rollout_pin check -f "$MANIFESTS" --base-ref "$BASE" --no-rollout --ignore .rollout-pin-cache --color always \
-      --report junit=rollout-pin.xml --report markdown=rollout-pin.md $ARGS
+    flags=(-f "$MANIFESTS" --base-ref "$BASE" --no-rollout --ignore .rollout-pin-cache --color always
+      --report junit=rollout-pin.xml --report markdown=rollout-pin.md --report "json=$bin/report.json" $ARGS)
+    status=0
+    kubectl-rollout_pin check "${flags[@]}" || status=$?
+    # After a block, print the approval's files, for a reviewer to paste. VERSION may name a release that lacks the script.
+    if [ "$status" = 1 ] && kubectl-rollout_pin approve --print-offer-script >"$bin/offer.sh" 2>/dev/null; then
+      reason=${CI_MERGE_REQUEST_IID:+Merge request $CI_MERGE_REQUEST_IID}
+      BRANCH_COMMIT=${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-HEAD} \
+        bash "$bin/offer.sh" log "${reason:-Pipeline $CI_PIPELINE_ID}" "$bin/report.json" rollout-pin.md "${flags[@]}" ||
+        echo "No approval in the browser: the step failed."
+    fi
+    [ "$status" = 0 ] || exit "$status"
   artifacts:
     when: always
     paths: [rollout-pin.md]

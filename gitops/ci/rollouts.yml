@@ -39,3 +39,4 @@ jobs:
         args: --require-approval
         fetch: "true"
         comment: "true"
+        # To let reviewers approve by ticking a box, install approve.yml too, and add approve: "true".

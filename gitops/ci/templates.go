@@ -12,11 +12,17 @@ import (
 
 // Files are the GitHub action and the GitLab job template.
 //
-//go:embed action.yml approve-in-browser.sh comment.sh install.sh gitlab.yml
+//go:embed action.yml comment.sh install.sh offer.sh gitlab.yml
 var Files embed.FS
 
 //go:embed rollouts.yml
 var workflow string
+
+//go:embed approve.yml
+var approveWorkflow string
+
+// ApproveWorkflow returns the GitHub workflow that commits an approval when a reviewer ticks its box.
+func ApproveWorkflow() string { return embedded.Text(approveWorkflow) }
 
 // GitHubWorkflow returns a workflow that checks the given folder. The owner and version of
 // its action are placeholders.

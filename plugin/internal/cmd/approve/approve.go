@@ -33,7 +33,13 @@ type approveOptions struct {
 	dryRun, removeExpired         bool
 	pools                         []string
 
+	// offerFor is the JSON report of the check for which a CI job offers the approval, or "".
+	offerFor          string
+	printsOfferScript bool
+
 	windowStart, windowEnd time.Time
+	// hideSecrets masks a line of the output.
+	hideSecrets func(string) string
 }
 
 // maxReasonBytes keeps the approvals of a large Cluster within the size limit of a ConfigMap.
@@ -77,7 +83,10 @@ pool or set a maintenance window with --not-before or --until. If a new approval
 window has not opened yet, the new one keeps that window, unless you set another.
 
 If the change would void a merged approval although the pool's machines are not affected, approve
-updates that approval, so that both commits can be applied together.`,
+updates that approval, so that both commits can be applied together.
+
+approve accepts every flag of check, so that a script can give both commands the same flags. It
+ignores those that only shape the report or the exit code, such as --output, --report and --checks.`,
 		Example: `  # approve every rollout and deletion that this branch causes
   kubectl rollout-pin approve --base-ref origin/main --reason "kernel update"
 
@@ -90,7 +99,10 @@ updates that approval, so that both commits can be applied together.`,
   # remove the approvals whose maintenance window has ended
   kubectl rollout-pin approve --remove-expired`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			o.pools = args
+			if o.printsOfferScript {
+				return o.printOfferScript()
+			}
+			o.pools, o.hideSecrets = args, o.flags.Output.SecretMasker()
 			if len(args) > 0 && o.reason == "" { // With --reason, a word such as "list" may be a pool's name.
 				if advice, known := cli.Advice(cmd, args[0]); known {
 					return fmt.Errorf("approve has no command %q: %s", args[0], advice)
@@ -99,13 +111,19 @@ updates that approval, so that both commits can be applied together.`,
 			if err := cmp.Or(o.flags.Complete(), o.Validate()); err != nil {
 				return err
 			}
-			return o.Run(cmd.Context())
+			if o.offerFor != "" {
+				return o.maskError(o.runForOffer(cmd.Context()))
+			}
+			return o.maskError(o.Run(cmd.Context()))
 		},
 	}
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
 	o.flags.Expose(o.flags.ComparisonFlagsExcept()...)
-	o.flags.Expose("gate-scale-down", "workload")
+	// The last five flags decide which errors remain, or can be accepted.
+	o.flags.Expose("gate-scale-down", "workload", "server-dry-run", "max-minor-skew", "max-machines", "baseline", "no-suppressions")
+	o.addOfferFlags(fs)
+	o.flags.IgnoreOthers()
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced; this text is stored in the approval (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the approval's maintenance window\n"+
 		"Give an RFC 3339 time, a date, or a duration from now such as 4h or 7d.")
@@ -130,6 +148,8 @@ func (o *approveOptions) hasWindow() bool { return o.notBefore != "" || o.until 
 func (o *approveOptions) Validate() error {
 	o.reason = strings.TrimSpace(o.reason)
 	switch {
+	case o.offerFor != "" && (o.removeExpired || len(o.pools) > 0):
+		return errors.New("--offer-for approves the whole change: run it without --remove-expired or names")
 	case o.removeExpired && (o.reason != "" || len(o.pools) > 0 || o.hasWindow()):
 		return errors.New("--remove-expired approves nothing: run it without --reason, --not-before, --until or pool names")
 	case o.removeExpired:
@@ -173,29 +193,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	}
 
 	store := o.openStore(ctx, run, plan)
-
-	for i := range plan.toWrite {
-		plan.toWrite[i].Reason = o.reason
-	}
-	plan.keptWindows = o.setWindows(plan.toWrite, store)
-	// If everything is approved already, --dir asks to move the approvals there.
-	if len(plan.toWrite) == 0 && o.dir != "" {
-		plan = planMoveToDir(plan.alreadyApproved, store)
-	}
-	store.updateDigests(run.managementClusters)
-	for _, r := range plan.toWrite {
-		if err := store.put(r); err != nil {
-			return err
-		}
-	}
-	if o.removeExpired {
-		store.dropExpired(o.flags.Input.Clock)
-	} else if len(run.releases.withoutDownloads) == 0 && o.flags.Base.Ref != "" { // This run sees the same charts as CI.
-		store.dropObsolete(run.managementClusters)
-	}
-	store.leaveDeletedNamespaces(run.managementClusters)
-
-	edits, err := store.edits()
+	plan, edits, err := o.editStore(run, plan, store)
 	if err == nil && !o.dryRun {
 		err = o.write(ctx, store, edits, plan.toWrite)
 	}
@@ -209,11 +207,38 @@ func (o *approveOptions) Run(ctx context.Context) error {
 			o.warnIfNotDelivered(store.dir)
 		}
 	} else if advice := adviceIfBehind(ctx, run, writtenRef); advice != "" {
-		fmt.Fprintln(o.Out, advice)
+		fmt.Fprintln(o.Out, o.hideSecrets(advice))
 	}
 	o.printRenderedReleases(run)
 	o.printFindings(run, plan)
 	return nil
+}
+
+// editStore carries out a plan in memory. It returns the plan with its reasons and windows, and the files to write.
+func (o *approveOptions) editStore(run *gateRun, plan approvalPlan, store *approvalStore) (approvalPlan, []fileEdit, error) {
+	for i := range plan.toWrite {
+		plan.toWrite[i].Reason = o.reason
+	}
+	plan.keptWindows = o.setWindows(plan.toWrite, store)
+	// If everything is approved already, --dir asks to move the approvals there.
+	if len(plan.toWrite) == 0 && o.dir != "" {
+		plan = planMoveToDir(plan.alreadyApproved, store)
+	}
+	store.updateDigests(run.managementClusters)
+	for _, r := range plan.toWrite {
+		if err := store.put(r); err != nil {
+			return plan, nil, err
+		}
+	}
+	if o.removeExpired {
+		store.dropExpired(o.flags.Input.Clock)
+	} else if len(run.releases.withoutDownloads) == 0 && o.flags.Base.Ref != "" { // This run sees the same charts as CI.
+		store.dropObsolete(run.managementClusters)
+	}
+	store.leaveDeletedNamespaces(run.managementClusters)
+
+	edits, err := store.edits()
+	return plan, edits, err
 }
 
 // openStore reads the approval files that the run may edit.

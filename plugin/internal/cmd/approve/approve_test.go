@@ -25,7 +25,7 @@ func TestFileEditsAreUndoneWhenOneFails(t *testing.T) {
 func TestNothingToApproveMeansNothingToCommit(t *testing.T) {
 	printed := func(edits ...fileEdit) string {
 		var out strings.Builder
-		o := approveOptions{Shared: new(cli.Shared)}
+		o := approveOptions{Shared: new(cli.Shared), hideSecrets: strings.Clone}
 		o.Out = &out
 		o.print(approvalPlan{}, new(approvalStore), edits)
 		return out.String()

@@ -145,6 +145,7 @@ func nameOf(r rollout.Rollout) poolname.Pool {
 // ConfigMap for all pools of a Cluster.
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
+	record.namedAfter = needed.Namespace + "/" + needed.Owner
 	record.Sources = append(record.Sources, needed.inherited...)
 	record.deletedCluster, record.deliveredBy = needed.deletedCluster, needed.deliveredBy
 	if len(needed.deliveredBy) > 0 {

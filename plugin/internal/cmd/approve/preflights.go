@@ -109,6 +109,11 @@ func (p argoPreflights) betterDirs(applier, dir string) []string {
 	return slices.Concat(p.foreignHooks, lists.Map(p.foreignCharts, func(dir string) string { return filepath.Join(dir, "APPLICATION") }))
 }
 
+// mayMiss reports whether a preflight may not see an approval in the folder that the store gives it.
+func (p argoPreflights) mayMiss(store *approvalStore, r approvalRecord) bool {
+	return len(r.deliveredBy) > 0 && len(p.betterDirs(r.deliveredBy[0], store.dirFor(r))) > 0
+}
+
 // readsDir returns a test for the sources of an Application that include a folder.
 func (p argoPreflights) readsDir(dir string) func(model.Value) bool {
 	return func(source model.Value) bool {

@@ -1,13 +1,16 @@
 package approve
 
 import (
+	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
@@ -19,7 +22,7 @@ func (o *approveOptions) print(plan approvalPlan, store *approvalStore, edits []
 	updated, dropped := store.updated, store.dropped
 	approved, removed, files := "Approved", "Removed these approvals:", "Commit these files with the change:"
 	update := "Updated"
-	if o.dryRun {
+	if o.isProposal() {
 		update = "Would update"
 		approved, removed, files = "Would approve", "Would remove these approvals:", "Would change these files:"
 	}
@@ -36,7 +39,36 @@ func (o *approveOptions) print(plan approvalPlan, store *approvalStore, edits []
 	o.printList(update+" these merged approvals, so that they stay valid:", lists.Distinct(lists.Map(updated, describeEntry)))
 	o.printList(removed, lists.Map(dropped, describeEntry))
 	o.printWindows(plan.keptWindows, lostWindows(dropped, plan.toWrite, store.now), store.now)
-	o.printList(files, lists.Map(edits, fileEdit.String))
+	o.printList(files, o.describeEdits(edits, plan))
+}
+
+// isProposal reports whether the reader has yet to decide. The output then says "would", and lists everything.
+func (o *approveOptions) isProposal() bool { return o.dryRun || o.offerFor != "" }
+
+// describeEdits hides the whole name of a file that is named after a secret. Such a name may have only a part
+// of the secret, or other punctuation, so that hideSecrets would not find it.
+func (o *approveOptions) describeEdits(edits []fileEdit, plan approvalPlan) []string {
+	isSecret := map[string]bool{}
+	for _, r := range plan.toWrite {
+		isSecret[r.fileName()] = o.hideSecrets(r.namedAfter) != r.namedAfter
+	}
+	return lists.Map(edits, func(e fileEdit) string {
+		if dir, name := filepath.Split(e.name); isSecret[name] {
+			e.name = dir + "approval-" + mask.Redacted + ".yaml"
+		}
+		return e.String()
+	})
+}
+
+// maskError hides the secrets in an error, which may list the names of pools.
+func (o *approveOptions) maskError(err error) error {
+	if err == nil {
+		return nil
+	}
+	if masked := o.hideSecrets(err.Error()); masked != err.Error() {
+		return errors.New(masked)
+	}
+	return err
 }
 
 func (o *approveOptions) printList(heading string, lines []string) {
@@ -47,18 +79,22 @@ func (o *approveOptions) writeList(w io.Writer, heading string, lines []string) 
 	if len(lines) == 0 {
 		return
 	}
-	if more := len(lines) - maxListedLines; more > 1 && !o.dryRun {
+	if more := len(lines) - maxListedLines; more > 1 && !o.isProposal() {
 		lines = append(lines[:maxListedLines], fmt.Sprintf("and %d more", more))
 	}
-	fmt.Fprint(w, feed.WrapLine(w, heading))
+	fmt.Fprint(w, feed.WrapLine(w, o.hideSecrets(heading)))
 	for _, line := range lines {
-		fmt.Fprint(w, feed.WrapLine(w, "  "+display.Clean(line)))
+		fmt.Fprint(w, feed.WrapLine(w, "  "+display.Clean(o.hideSecrets(line))))
 	}
 }
 
-// warn writes a paragraph to standard error.
+// warn writes a paragraph to standard error. The reader of an offer sees only standard output.
 func (o *approveOptions) warn(text string) {
-	fmt.Fprint(o.ErrOut, feed.WrapLine(o.ErrOut, display.Clean(text)))
+	w := o.ErrOut
+	if o.offerFor != "" {
+		w = o.Out
+	}
+	fmt.Fprint(w, feed.WrapLine(w, display.Clean(o.hideSecrets(text))))
 }
 
 func describeRecord(r approvalRecord) string {
@@ -80,7 +116,7 @@ func describeSubject(e approval.Entry) string {
 }
 
 func describeEntry(e approval.Entry) string {
-	return describeSubject(e) + ": " + strconv.Quote(e.Reason) + describeWindow(e.NotBefore, e.Until)
+	return describeSubject(e) + ": " + strconv.Quote(mask.Report(e.Reason)) + describeWindow(e.NotBefore, e.Until)
 }
 
 func describeWindow(start, end time.Time) string {

@@ -40,18 +40,22 @@ func lostWindows(dropped []approval.Entry, written []approvalRecord, now time.Ti
 	})
 }
 
-// printWindows says what became of the windows of the replaced entries. gitops/ci/approve-in-browser.sh reads
-// the headings of a dry run.
+// printWindows says what became of the windows of the replaced entries. Copies of the GitHub action up to v0.22.0
+// read the headings of a dry run.
 func (o *approveOptions) printWindows(kept, lost []approval.Entry, now time.Time) {
 	keep, drop := "Kept", "Dropped"
-	if o.dryRun {
+	if o.isProposal() {
 		keep, drop = "Would keep", "Would drop"
 	}
 	describe := func(e approval.Entry) string { return e.Subject + describeWindow(e.NotBefore, e.Until) }
 
 	o.printList(keep+" these maintenance windows, which have not opened yet:", lists.Distinct(lists.Map(kept, describe)))
 	if len(kept) > 0 {
-		fmt.Fprintln(o.Out, "A preflight holds the rollout back until then. To start earlier, repeat this command with --not-before TIME, or with --not-before 0s to start at once.")
+		again := "repeat this command"
+		if o.offerFor != "" {
+			again = "run approve yourself"
+		}
+		fmt.Fprintln(o.Out, "A preflight holds the rollout back until then. To start earlier, "+again+" with --not-before TIME, or with --not-before 0s to start at once.")
 	}
 	o.printList(drop+" these maintenance windows:", lists.Distinct(lists.Map(lost, func(e approval.Entry) string {
 		if e.NotBefore.After(now) {

@@ -34,6 +34,8 @@ type approvalRecord struct {
 	staysUnmarked bool
 	// deletedCluster is that of the neededApproval. It is only printed.
 	deletedCluster string
+	// namedAfter has the names from which configMapName is made.
+	namedAfter string
 }
 
 func (r approvalRecord) fileName() string { return r.configMapName + ".yaml" }

@@ -65,6 +65,24 @@ func (f *Flags) Expose(names ...string) {
 	}
 }
 
+// IgnoreOthers lets the command accept the flags of `check` that it has not exposed. They have no effect, and
+// the help does not list them.
+func (f *Flags) IgnoreOthers() {
+	f.allFlags.VisitAll(func(flag *pflag.Flag) {
+		if f.commandFlags.Lookup(flag.Name) == nil {
+			ignored := *flag
+			ignored.Value, ignored.Hidden = ignoredValue{flag.Value}, true
+			f.commandFlags.AddFlag(&ignored)
+		}
+	})
+}
+
+// ignoredValue keeps the default of a flag, whatever the command line says.
+type ignoredValue struct{ pflag.Value }
+
+// Set implements pflag.Value.
+func (ignoredValue) Set(string) error { return nil }
+
 // Set sets a flag as if it were on the command line.
 func (f *Flags) Set(name, value string) error { return f.allFlags.Set(name, value) }
 

@@ -144,7 +144,7 @@ func (f *Flags) unusedStdin() io.Reader {
 // reads that setting.
 func (f *Flags) warnOfChecksSetting() {
 	listed := f.Input.Loaded.Checks
-	if f.commandFlags.Lookup("checks") == nil || len(listed) == 0 {
+	if flag := f.commandFlags.Lookup("checks"); flag == nil || flag.Hidden || len(listed) == 0 {
 		return
 	}
 	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.checkGroups, group) }) {

@@ -142,7 +142,7 @@ func (entry flagAdvice) appliesTo(cmd *cobra.Command) bool {
 	}
 
 	flag := cmd.Flag(entry.needsFlag)
-	if flag == nil {
+	if flag == nil || flag.Hidden {
 		return false
 	}
 	return entry.needsFormat == "" || slices.Contains(Completions(flag), entry.needsFormat)

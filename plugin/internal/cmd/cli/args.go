@@ -169,7 +169,11 @@ func ExplainFlagError(cmd *cobra.Command, err error) error {
 	}
 
 	var names []string
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			names = append(names, f.Name)
+		}
+	})
 	if near, ok := model.ClosestWord(name, names); ok && len(name) > 1 {
 		return fmt.Errorf("%w: did you mean --%s?", err, near)
 	}

@@ -77,6 +77,18 @@ func (o *OutputOptions) secretValuesPattern() *regexp.Regexp {
 	return regexp.MustCompile(strings.Join(patterns, "|"))
 }
 
+// SecretMasker returns a function that hides, in a line of plain text, the values of variables that a comment hides.
+func (o *OutputOptions) SecretMasker() func(string) string {
+	secretsOfFlags := o.secretValuesPattern()
+	return func(line string) string {
+		line = o.Variables.Mask(line)
+		if secretsOfFlags == nil {
+			return line
+		}
+		return secretsOfFlags.ReplaceAllLiteralString(line, mask.Redacted)
+	}
+}
+
 // plainOrEscaped returns a pattern for a text whose punctuation may have a backslash, or be an HTML entity.
 func plainOrEscaped(text string) string {
 	var pattern strings.Builder

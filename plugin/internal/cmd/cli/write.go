@@ -21,6 +21,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/merge"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/printer"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
@@ -28,14 +29,7 @@ import (
 // WriteReports finishes (seals) doc, writes it to every destination, and prints a summary to standard
 // error. It returns an ExitError if doc calls for an exit code other than 0.
 func (o *OutputOptions) WriteReports(doc document.Document) error {
-	if check, ok := doc.(*checkreport.Check); ok && o.Variables.Secret() {
-		check.Mask(o.Variables.Mask)
-	}
-	catalog.CompleteFixes(doc.Findings(), o.policy().Fails)
-	if withVerdict, ok := doc.(interface{ SetPolicy(coverage.Policy) }); ok {
-		withVerdict.SetPolicy(o.policy())
-	}
-	doc.Seal()
+	o.finish(doc)
 	for _, t := range o.Destinations {
 		if err := o.writeReport(t, doc); err != nil {
 			return err
@@ -46,6 +40,27 @@ func (o *OutputOptions) WriteReports(doc document.Document) error {
 		return ExitError{code}
 	}
 	return nil
+}
+
+// JSONReport finishes doc, and returns what `--report json=FILE` would write.
+func (o *OutputOptions) JSONReport(doc document.Document) (string, error) {
+	o.finish(doc)
+	var buf bytes.Buffer
+	if err := printer.WriteJSON(&buf, doc, o.ReportContext()); err != nil {
+		return "", fmt.Errorf("write json report: %w", err)
+	}
+	return conceal.MaskOutput(buf.Bytes(), o.Variables.Mask), nil
+}
+
+func (o *OutputOptions) finish(doc document.Document) {
+	if check, ok := doc.(*checkreport.Check); ok && o.Variables.Secret() {
+		check.Mask(o.Variables.Mask)
+	}
+	catalog.CompleteFixes(doc.Findings(), o.policy().Fails)
+	if withVerdict, ok := doc.(interface{ SetPolicy(coverage.Policy) }); ok {
+		withVerdict.SetPolicy(o.policy())
+	}
+	doc.Seal()
 }
 
 // SuppressAndWrite marks the suppressed findings of doc, and then calls WriteReports.

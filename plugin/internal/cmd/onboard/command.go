@@ -54,6 +54,9 @@ steps that would unblock the most commits. With -o wide, it lists everything tha
 With --write, init creates the settings file .rollout-pin.yaml and a job for GitHub or GitLab. The
 job installs the same release or commit of the plugin that you are running.
 
+With --approve-in-comment, init also writes a second GitHub workflow. A reviewer can then approve a
+change by ticking a box in the job's comment. That workflow has the permission to commit to branches.
+
 init never overwrites a file, and does not stage files in git. It downloads nothing unless you pass
 --fetch.`,
 		Example: `  # what would the gate have said about the last 30 commits?
@@ -82,6 +85,7 @@ init never overwrites a file, and does not stage files in git. It downloads noth
 	fs.StringVar(&o.ci, "ci", "", "CI system to write a job for: github, gitlab or none\n"+
 		"The default is the system that the repository uses.")
 	cli.SetCompletions(fs, "ci", GitHub, GitLab, NoCI)
+	fs.BoolVar(&o.setup.ApproveInComment, "approve-in-comment", false, "on GitHub, also create a workflow that commits an approval when a reviewer ticks a box")
 	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the CI job installs the plugin\n"+
 		"The default is the repository that this binary was built from.")
 	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the CI job downloads, or commit that it builds\n"+
@@ -111,6 +115,9 @@ func (o *setupOptions) Complete(cmd *cobra.Command) error {
 	}
 	if err := o.setup.Plugin.complete(o.Build); err != nil {
 		return err
+	}
+	if o.setup.ApproveInComment && cmp.Or(o.ci, DetectCI(cmd.Context(), o.setup.Root), GitHub) != GitHub {
+		return errors.New("--approve-in-comment works only on GitHub: leave it out, or pass --ci github")
 	}
 	given := o.flags.Options()
 	o.setup.Unrelated = given.Unrelated

@@ -13,6 +13,7 @@ import (
 
 	"github.com/fluxcd/pkg/sourceignore"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -25,6 +26,8 @@ type Setup struct {
 	Root, Manifests string
 	CI              string
 	Plugin          Plugin
+	// ApproveInComment adds the GitHub workflow that commits approvals.
+	ApproveInComment bool
 	// DefaultBranch is empty if it is unknown.
 	DefaultBranch string
 	// These settings were given as flags of `init`.
@@ -129,6 +132,9 @@ func (s Setup) plannedFiles(pipeline *gitlabConfig) (files []File, err error) {
 	switch s.CI {
 	case GitHub:
 		files, err = s.githubFiles()
+		if s.ApproveInComment {
+			files = append(files, File{Path: approveWorkflow, text: ci.ApproveWorkflow()})
+		}
 	case GitLab:
 		files, err = s.gitlabFiles(pipeline)
 	}
@@ -214,6 +220,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	switch s.CI {
 	case GitHub:
+		steps = append(steps, s.approveInCommentNotes(root)...)
 		steps = append(steps, s.finalStep(cannotRun, "make the job \"rollouts\" a required check of the default branch"))
 	case GitLab:
 		if job.Written {

@@ -36,7 +36,8 @@ func (s Setup) githubFiles() ([]File, error) {
 	job := struct {
 		Plugin
 		Manifests, Branches, Action, Args, Checkout string
-	}{s.Plugin, s.Manifests, cmp.Or(s.DefaultBranch, everyBranch), "./" + copiedAction, s.jobFlags(), checkoutAction()}
+		ApproveInComment                            bool
+	}{s.Plugin, s.Manifests, cmp.Or(s.DefaultBranch, everyBranch), "./" + copiedAction, s.jobFlags(), checkoutAction(), s.ApproveInComment}
 	name, onGitHub := strings.CutPrefix(s.Plugin.Repository, "https://github.com/")
 	published := onGitHub && s.Plugin.Version != ""
 	if published {
@@ -51,7 +52,7 @@ func (s Setup) githubFiles() ([]File, error) {
 	if published || exists(s.Root, githubWorkflow) {
 		return files, nil
 	}
-	for _, name := range []string{"action.yml", "approve-in-browser.sh", "comment.sh", "install.sh"} {
+	for _, name := range []string{"action.yml", "comment.sh", "install.sh", "offer.sh"} {
 		text, err := ci.Files.ReadFile(name)
 		if err != nil {
 			return nil, fmt.Errorf("copy the action: %w", err)
