@@ -29,10 +29,11 @@ type (
 	}
 	workflow struct {
 		Jobs map[string]struct {
-			Name, If string
-			Env      values
-			Steps    []step
+			Name, If         string
+			Env, Permissions values
+			Steps            []step
 		}
+		Permissions values
 	}
 )
 

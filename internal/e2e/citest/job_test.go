@@ -41,9 +41,15 @@ func TestMain(m *testing.M) {
 
 func release(t *testing.T) fstest.MapFS {
 	t.Helper()
+	return releaseWith(t, "")
+}
+
+// releaseWith returns a release whose launcher first runs a script.
+func releaseWith(t *testing.T, script string) fstest.MapFS {
+	t.Helper()
 	self, err := os.Executable()
 	require.NoError(t, err)
-	launcher := fmt.Appendf(nil, "#!/usr/bin/env bash\nexec -a %s '%s' \"$@\"\n", programName, self)
+	launcher := fmt.Appendf(nil, "#!/usr/bin/env bash\n%s\nexec -a %s '%s' \"$@\"\n", script, programName, self)
 	return releaseOf(t, launcher)
 }
 
@@ -79,7 +85,7 @@ type job struct {
 func newJob(t *testing.T, files fstest.MapFS) *job {
 	t.Helper()
 	realtest.Program(t, "curl")
-	worktree.Track(t, "gitops/ci", "docs/ci-systems.md", ".pre-commit-hooks.yaml", "testdata/cases/check-pools/empty-input")
+	worktree.Track(t, "gitops/ci", "internal/e2e/citest/testdata", "examples/fleet", "examples/hypershift", "docs/ci-systems.md", ".pre-commit-hooks.yaml", "testdata/cases/check-pools/empty-input")
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)
 	j := &job{t: t, root: root, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}

@@ -94,8 +94,8 @@ func TestIntegrationCommentedCommandNamesTheNewHosts(t *testing.T) {
 			for range 2 { // The second run has the charts in its cache.
 				log, passed := p.check()
 				require.False(t, passed, log)
-				command = regexp.MustCompile(`kubectl rollout-pin approve .*--reason `).FindString(p.comment.Body)
-				require.Contains(t, command, " --fetch-allow new.example.com ", p.comment.Body)
+				command = regexp.MustCompile(`kubectl rollout-pin approve .*--reason `).FindString(p.report())
+				require.Contains(t, command, " --fetch-allow new.example.com ", p.report())
 				assert.Equal(t, 1, strings.Count(command, "--fetch-"), command)
 			}
 
@@ -108,12 +108,18 @@ func TestIntegrationCommentedCommandNamesTheNewHosts(t *testing.T) {
 }
 
 func TestIntegrationApprovalInTheBrowserGivesANewHostNoLogin(t *testing.T) {
-	// A range is looked up by each of the action's commands.
-	p, internet := newPublicPullRequest(t, removeShop+strings.Replace(addApplication("new", "shop"), "1.0.0", "1.x", 1))
+	for _, form := range forms {
+		t.Run(string(form), func(t *testing.T) {
+			// A range is looked up by each of the action's commands.
+			p, internet := newPublicPullRequest(t, removeShop+strings.Replace(addApplication("new", "shop"), "1.0.0", "1.x", 1))
+			p.use(form)
+			p.inputs["args"] = "--require-approval --fetch --fetch-public"
 
-	p.paste(p.offer(), "\n")
+			assert.Contains(t, p.approve(), "replace MachineDeployment/default/shop-md-0")
 
-	assert.NotContains(t, internet.Seen(), "Authorization")
+			assert.NotContains(t, internet.Seen(), "Authorization")
+		})
+	}
 }
 
 func TestIntegrationApprovalInTheBrowserKeepsTheAllowedHosts(t *testing.T) {
