@@ -272,6 +272,7 @@ func TestEveryFormatShowsThePace(t *testing.T) {
 	for _, format := range []string{"json", "sarif", "junit", "github"} {
 		assert.Contains(t, gateSince(t, "HEAD", 1, "-o", format), "rolls 6 machines, up to 3 at once, without a valid approval", format)
 	}
+	assert.Contains(t, approveWorkTree(t), "replace MachineDeployment/dev/web, all at once")
 }
 
 func TestASlowerStrategyEndsTheWarningAndKeepsTheApproval(t *testing.T) {

@@ -40,7 +40,7 @@ func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
 }
 
 // planFromChange plans every approval that the change needs, or only those that the arguments name. A
-// valid approval is kept, unless the user names its pool or gives a maintenance window.
+// valid approval is kept, and a pool with a permission gets none, unless the user names it or gives a maintenance window.
 func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	allNeeded := run.releases.addNeededInCI(lists.FlatMap(run.managementClusters, neededApprovals))
 	selectors := lists.Map(selectorsOf(o.subjectNames(run), allNeeded), run.releases.widen)
@@ -57,7 +57,8 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 		namespaces := namespacesInUse(desired)
 		for _, needed := range inCluster {
 			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
-			if len(selectors) > 0 && !isNamed {
+			userWantsRewrite := isNamed || o.hasWindow()
+			if len(selectors) > 0 && !isNamed || needed.hasPermission && !needed.isApproved() && !userWantsRewrite {
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
@@ -66,7 +67,6 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 			}
 
 			record := newRecord(run, desired, needed, namespaces)
-			userWantsRewrite := isNamed || o.hasWindow()
 			if needed.isApproved() && !userWantsRewrite {
 				record.Reason = needed.existing.Reason
 				plan.alreadyApproved = append(plan.alreadyApproved, record)
@@ -108,6 +108,10 @@ type neededApproval struct {
 	inherited []approval.Source
 	// deletedCluster names the Cluster that goes with a deleted control plane, as "namespace/name".
 	deletedCluster string
+	// pace is a text such as ", all at once", or "".
+	pace string
+	// hasPermission is true if an entry of the setting ignore lets the change of the pool pass.
+	hasPermission bool
 }
 
 func (s neededApproval) isApproved() bool { return s.existing.Reason != "" }
@@ -115,15 +119,18 @@ func (s neededApproval) isApproved() bool { return s.existing.Reason != "" }
 // neededApprovals lists what needs an approval in one management cluster. The Matcher has the evaluated change
 // for that cluster, and finds the approvals that are already stored.
 func neededApprovals(management *approval.Matcher) []neededApproval {
+	permitted := lists.Set(lists.Map(management.Change.PoolsWithPermission(), nameOf))
 	var out []neededApproval
 	for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
 		out = append(out, neededApproval{
-			Subject:     management.PoolSubject(r),
-			existing:    management.Change.Approval(r),
-			desired:     management.Change.New,
-			pool:        nameOf(r),
-			deliveredBy: management.DefiningUnits(r),
-			inherited:   management.InheritedSources(r),
+			Subject:       management.PoolSubject(r),
+			existing:      management.Change.Approval(r),
+			desired:       management.Change.New,
+			pool:          nameOf(r),
+			deliveredBy:   management.DefiningUnits(r),
+			inherited:     management.InheritedSources(r),
+			pace:          rollout.PaceSuffixOf(r),
+			hasPermission: permitted[nameOf(r)],
 		})
 		if r.WithCluster {
 			out[len(out)-1].deletedCluster = r.Namespace + "/" + r.Cluster
@@ -147,7 +154,7 @@ func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, nam
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
 	record.namedAfter = needed.Namespace + "/" + needed.Owner
 	record.Sources = append(record.Sources, needed.inherited...)
-	record.deletedCluster, record.deliveredBy = needed.deletedCluster, needed.deliveredBy
+	record.deletedCluster, record.deliveredBy, record.pace = needed.deletedCluster, needed.deliveredBy, needed.pace
 	if len(needed.deliveredBy) > 0 {
 		// The preflight Job of an Argo CD Application needs the approval in a folder that this Application applies.
 		applier := needed.deliveredBy[0]

@@ -101,7 +101,7 @@ func describeRecord(r approvalRecord) string {
 	if r.deletedCluster != "" {
 		return describeSubject(r.Entry) + ", with the whole Cluster " + r.deletedCluster
 	}
-	return describeSubject(r.Entry)
+	return describeSubject(r.Entry) + r.pace
 }
 
 func describeSubject(e approval.Entry) string {

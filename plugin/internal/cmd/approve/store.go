@@ -32,8 +32,8 @@ type approvalRecord struct {
 	assumedHook string
 	// staysUnmarked is true if an entry of an earlier release is only moved, and must cover as much as before.
 	staysUnmarked bool
-	// deletedCluster is that of the neededApproval. It is only printed.
-	deletedCluster string
+	// deletedCluster and pace are those of the neededApproval. They are only printed.
+	deletedCluster, pace string
 	// namedAfter has the names from which configMapName is made.
 	namedAfter string
 }

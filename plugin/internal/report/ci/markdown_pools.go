@@ -11,7 +11,7 @@ import (
 )
 
 // incompleteNotice is for a comment that cannot show all that an approval accepts. Its first line is not
-// rendered, and tells gitops/ci/approve-in-browser.sh to offer nothing.
+// rendered, and tells gitops/ci/offer.sh to offer nothing.
 const incompleteNotice = `
 <!-- rollout-pin: incomplete -->
 
