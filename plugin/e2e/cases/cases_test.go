@@ -40,7 +40,7 @@ func TestCases(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	pending := readReasons(t, "pending.txt")
+	pending := readCaseList(t, "pending.txt")
 
 	selected := 0
 	t.Cleanup(func() {
@@ -154,8 +154,8 @@ func agreesWithChangedOnly(first request, want answer) error {
 	return err
 }
 
-// readReasons reads a list beside the cases. Each line has a name and then a reason, and "#" starts a comment.
-func readReasons(t *testing.T, file string) map[string]string {
+// readCaseList reads a list beside the cases. Each line has a name and then a reason, and "#" starts a comment.
+func readCaseList(t *testing.T, file string) map[string]string {
 	text, err := os.ReadFile(filepath.Join(root, file))
 	require.NoError(t, err)
 	reasons := map[string]string{}

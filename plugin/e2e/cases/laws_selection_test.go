@@ -70,7 +70,7 @@ func selectionIn(cases string) lawSelection {
 // exceptionsOf returns the cases that are known to break the law of a test, with the reasons.
 func exceptionsOf(t *testing.T) map[string]string {
 	exceptions := map[string]string{}
-	for subtest, reason := range readReasons(t, exceptionsFile) {
+	for subtest, reason := range readCaseList(t, exceptionsFile) {
 		if name, isOfLaw := strings.CutPrefix(subtest, t.Name()+"/"); isOfLaw {
 			exceptions[name] = reason
 		}
