@@ -21,3 +21,13 @@ func TestApproveLeavesOutAPoolWithAPermission(t *testing.T) {
 
 	assert.Contains(t, approveWorkTree(t, "dev/ci"), "scale-down MachineDeployment/dev/ci", "a preflight may lack the permission")
 }
+
+func TestPrintedApproveEndsABlockWhereSuppressionsAreOff(t *testing.T) {
+	settings := edits{".rollout-pin.yaml": "ignore:\n- {rule: rollout/*, object: {name: ci}, actions: [scale-down], reason: off at night}\n"}
+	enterHistory(t, edits{"clusters/lab.yaml": pacedDeployment("ci", "v1.33.1", "replicas: 3")}.and(settings))
+	edits{"clusters/lab.yaml": pacedDeployment("ci", "v1.33.1", "replicas: 0")}.write(t)
+
+	runPrintedApprove(t, gateSince(t, "HEAD", 1, "--no-suppressions", "-o", "json"))
+
+	gateSince(t, "HEAD", 0, "--no-suppressions")
+}

@@ -22,7 +22,7 @@ var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluste
 // checkrun adds the hosts that stand in for --fetch-public.
 func (f *Flags) ComparisonArgs() []string {
 	var args []string
-	for _, name := range slices.Concat(f.ComparisonFlagsExcept("now", "fetch-public"), []string{"gate-scale-down"}, repeatedGlobalFlags) {
+	for _, name := range slices.Concat(f.ComparisonFlagsExcept("now", "fetch-public"), []string{"gate-scale-down", "no-suppressions"}, repeatedGlobalFlags) {
 		if !f.commandFlags.Changed(name) {
 			continue
 		}
