@@ -19,7 +19,7 @@ inputs:
     description: Whether to post the report as a comment on the pull request, and update that comment on later runs. The job needs write permission for pull-requests.
     default: "false"
   approve:
-    description: Whether the comment on a blocked pull request has a box that a reviewer can tick to approve the change. This needs the workflow approve.yml, which commits the approval. Otherwise, the comment has the files to paste.
+    description: Whether the comment on a blocked pull request has a box that a reviewer can tick to approve the change. This needs the input comment, and the workflow approve.yml, which commits the approval. Otherwise, the comment has the files to paste.
     default: "false"
   repository:
     description: The URL of the git repository to install the plugin from. The default is the repository of this action.

@@ -30,13 +30,17 @@ for page in $(seq 50); do
 done
 
 unticked() { jq -r .body "$1" | tr -d '\r' | sed 's/^- \[[xX]\] /- [ ] /'; }
+without_commit() { unticked "$1" | sed '/^<sub>Checked commit /d'; }
 
 if [ -z "$id" ]; then
   send POST "$issues/$PULL_REQUEST/comments"
-elif ! grep -qs '^<!-- rollout-pin-offer ' "$1"; then
-  send PATCH "$issues/comments/$id"
-elif [ "$(unticked "$work/old")" != "$(unticked "$work/new")" ]; then
-  # A reviewer may have the old comment open. A tick there must not approve an offer that they have not seen.
+elif [ "$(unticked "$work/old")" = "$(unticked "$work/new")" ]; then
+  : # A repeated run must take back no tick.
+elif grep -qsE '^(<!-- rollout-pin-offer |<details><summary><b>Or approve in the browser)' "$1" &&
+  [ "$(without_commit "$work/old")" != "$(without_commit "$work/new")" ]; then
+  # A reviewer may have the old comment open. They must not tick or copy an offer whose report they have not read.
   api -X DELETE -o /dev/null "$issues/comments/$id"
   send POST "$issues/$PULL_REQUEST/comments"
-fi # The same offer stays as it is, so that a repeated run takes back no tick.
+else
+  send PATCH "$issues/comments/$id"
+fi

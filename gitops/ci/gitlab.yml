@@ -73,7 +73,8 @@
     # VERSION may name a release that lacks this flag.
     if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then ARGS="--changed-only $ARGS"; fi
     set -f # globs in ARGS are meant for the plugin
-    flags=(-f "$MANIFESTS" --base-ref "$BASE" --no-rollout --ignore .rollout-pin-cache --color always
+    # The reviewer approves what the log shows, so --limit 0 lists every cause and pool.
+    flags=(-f "$MANIFESTS" --base-ref "$BASE" --no-rollout --ignore .rollout-pin-cache --color always --limit 0
       --report junit=rollout-pin.xml --report markdown=rollout-pin.md --report "json=$bin/report.json" $ARGS)
     status=0
     kubectl-rollout_pin check "${flags[@]}" || status=$?

@@ -23,11 +23,14 @@ kubectl-rollout_pin approve --offer-for "$json" --help >/dev/null 2>&1 || offer_
 if grep -qxF '<!-- rollout-pin: incomplete -->' "$markdown"; then offer_nothing "the report does not show every cause and pool"; fi
 
 # The checkout also holds the reports and the output of earlier steps, so git must not clean it. A second index
-# records the files that approve can edit, even if git ignores them.
+# records the files that approve can edit, even if git ignores them. Its objects stay out of the repository, which
+# a runner may keep, because such a file may be a decrypted secret.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cp -p "$(git rev-parse --git-path index)" "$work/index"
-second_index() { GIT_INDEX_FILE=$work/index git "$@"; }
+objects=$(cd "$(git rev-parse --git-path objects)" && pwd)
+mkdir "$work/objects"
+second_index() { GIT_INDEX_FILE=$work/index GIT_OBJECT_DIRECTORY=$work/objects GIT_ALTERNATE_OBJECT_DIRECTORIES=$objects git "$@"; }
 record() {
   second_index ls-files -z --modified >"$work/edited" &&
     second_index ls-files -z --others --exclude=/.rollout-pin-cache -- '*.yaml' '*.yml' '*Kustomization' >>"$work/edited" &&
@@ -45,7 +48,7 @@ if [ "$status" = 1 ]; then offer_nothing "$(tail -n 1 "$work/output")"; fi
 if grep -q REDACTED "$work/output"; then offer_nothing "the files may contain a secret"; fi
 
 after=$(record)
-git diff-tree -r -z --name-only "$before" "$after" >"$work/changed"
+second_index diff-tree -r -z --name-only "$before" "$after" >"$work/changed"
 files=()
 while IFS= read -r -d '' file; do files+=("$file"); done <"$work/changed"
 if ((${#files[@]} == 0)); then
@@ -54,7 +57,7 @@ if ((${#files[@]} == 0)); then
 fi
 
 # blob prints the id of a file's content in a commit or tree, or nothing if that lacks the file.
-blob() { git rev-parse -q --verify "$1:$2" || true; }
+blob() { second_index rev-parse -q --verify "$1:$2" || true; }
 git cat-file -e "$BRANCH_COMMIT^{commit}" 2>/dev/null || offer_nothing "the checkout lacks the branch's commit"
 written=() removed=()
 for file in "${files[@]}"; do
@@ -135,7 +138,7 @@ box_form() {
   local stored
   for file in "${files[@]}"; do
     if [ -e "$file" ]; then
-      git cat-file blob "$after:$file" | base64 | tr -d '\n' >"$work/contents"
+      second_index cat-file blob "$after:$file" | base64 | tr -d '\n' >"$work/contents"
       jq -n --arg path "$file" --rawfile contents "$work/contents" '{$path, $contents}'
     else
       jq -n --arg path "$file" '{$path}'

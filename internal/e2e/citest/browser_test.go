@@ -142,6 +142,22 @@ func TestIntegrationPastedApprovalPassesTheGate(t *testing.T) {
 	p.paste(p.offer(), "\n")
 }
 
+func TestIntegrationCommentIsNeverEditedIntoOtherFilesToPaste(t *testing.T) {
+	p := newPullRequest(t, "", moveZone)
+	p.requireBlock()
+	first := p.api.reportComment().ID
+
+	p.commit(botBranch, "echo notes >README.md")
+	p.requireBlock()
+	assert.Equal(t, first, p.api.reportComment().ID, "the same offer notifies nobody again")
+	assert.Contains(t, p.report(), "Checked commit "+p.api.head())
+
+	p.commit(botBranch, "perl -pi -e 's/replicas: 4/replicas: 0/' clusters/shop.yaml")
+	p.requireBlock()
+	assert.NotEqual(t, first, p.api.reportComment().ID)
+	assert.Len(t, p.api.comments, 1)
+}
+
 func TestIntegrationOfferedTextStaysText(t *testing.T) {
 	const folder = "a <b> (c)#_*'d"
 	p := newPullRequest(t, `echo "approvalsDir: \"`+folder+`\"" >.rollout-pin.yaml; git mv clusters "it's here"; git add .; git commit -qm settings
@@ -354,6 +370,15 @@ func TestIntegrationIgnoredApprovalLeavesTheCheckout(t *testing.T) {
 	assert.NoDirExists(t, filepath.Join(p.dir, "rollout-approvals"))
 }
 
+func TestIntegrationOfferStoresNoFileOfAnEarlierStepInGit(t *testing.T) {
+	p := newPullRequest(t, "", moveZone)
+	p.beforeAction = "echo 'password: sunshine' >decrypted.yaml"
+
+	p.offer()
+
+	assert.Contains(t, p.must("git hash-object decrypted.yaml | git cat-file --batch-check"), "missing")
+}
+
 func TestIntegrationOutdatedBranchGetsNoOffer(t *testing.T) {
 	for _, form := range forms {
 		t.Run(string(form), func(t *testing.T) {
@@ -391,4 +416,18 @@ func TestIntegrationGitLabBranchPipelinePrintsTheFiles(t *testing.T) {
 	require.Len(t, filesInLog(log), 1, log)
 	assert.Contains(t, filesInLog(log)[0].content, "reason: Pipeline 12\n")
 	assert.NotContains(t, j.must("cat rollout-pin.md"), "in the browser")
+}
+
+func TestIntegrationGitLabLogShowsEveryCauseAboveTheFiles(t *testing.T) {
+	const clusters = 30
+	p := newPullRequest(t,
+		fmt.Sprintf("for i in $(seq %d); do sed s/shop/shop$i/g clusters/shop.yaml >clusters/shop$i.yaml; done", clusters),
+		fmt.Sprintf(`for i in $(seq %d); do perl -pi -e "s/failureDomain: c/failureDomain: zone-$i-b/" clusters/shop$i.yaml; done`, clusters))
+	p.use(logForm)
+
+	require.Len(t, p.offer(), clusters)
+
+	for i := range clusters {
+		assert.Contains(t, p.log, fmt.Sprintf("zone-%d-b", i+1))
+	}
 }
