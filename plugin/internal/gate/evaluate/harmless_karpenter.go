@@ -123,7 +123,7 @@ func (b disruptionBudget) isAsStrictAs(other disruptionBudget) bool {
 	return b.allowsAtMost(other.nodes) && b.isActiveDuring(other) && b.hasReasonsOf(other)
 }
 
-// allowsAtMost compares a number with a percentage only if it is zero, because the pool's size is unknown.
+// allowsAtMost compares a number with a percentage only if it is 0 or 1, because the pool's size is unknown.
 func (b disruptionBudget) allowsAtMost(nodes string) bool {
 	ownDigits, ownIsPercentage := strings.CutSuffix(b.nodes, "%")
 	otherDigits, otherIsPercentage := strings.CutSuffix(nodes, "%")
@@ -134,6 +134,8 @@ func (b disruptionBudget) allowsAtMost(nodes string) bool {
 		return true
 	case errOwn != nil, errOther != nil:
 		return false
+	case b.nodes == "1":
+		return other > 0 // Karpenter rounds a percentage up.
 	}
 	return ownIsPercentage == otherIsPercentage && own <= other
 }

@@ -27,7 +27,8 @@ type poolSize struct {
 	count string
 	// limits are the fields between which an autoscaler chooses.
 	limits []string
-	// autoscalerSigns are the fields that show an autoscaler, unless they are false or empty.
+	// autoscalerSigns are the fields that show an autoscaler, unless they are false or empty. A last step that ends
+	// in a slash matches each key with that prefix.
 	autoscalerSigns [][]string
 }
 
@@ -51,7 +52,7 @@ var poolSizes = []poolSize{
 		limits:          []string{"spec.autoscaling.minReplicas", "spec.autoscaling.maxReplicas"},
 		autoscalerSigns: [][]string{{"spec", "autoscaling"}},
 	},
-	{groupPrefix: wellknown.HiveGroup, kind: "ClusterPool", count: "spec.size"},
+	{groupPrefix: wellknown.HiveGroup, kind: "ClusterPool", count: "spec.size", limits: []string{"spec.maxSize"}},
 	{groupPrefix: wellknown.KarpenterGroup, kind: "NodePool", count: "spec.replicas"},
 	// Gardener has no count. It keeps a pool's size if that is within the limits.
 	{groupPrefix: "core.gardener.cloud", kind: "Shoot", limits: []string{"spec.provider.workers.minimum", "spec.provider.workers.maximum"}},
@@ -62,7 +63,7 @@ var poolSizes = []poolSize{
 		limits: []string{"spec.forProvider.scalingConfig.minSize", "spec.forProvider.scalingConfig.maxSize"},
 		autoscalerSigns: [][]string{
 			{"spec", "initProvider", "scalingConfig"},
-			{"spec", "forProvider", "tags", "k8s.io/cluster-autoscaler/enabled"},
+			{"spec", "forProvider", "tags", "k8s.io/cluster-autoscaler/"},
 		},
 	},
 	{
@@ -80,6 +81,7 @@ var poolSizes = []poolSize{
 		autoscalerSigns: [][]string{
 			{"spec", "forProvider", "enableAutoScaling"},
 			{"spec", "forProvider", "autoScalingEnabled"},
+			{"spec", "forProvider", "maxCount"},
 			{"spec", "initProvider", "enableAutoScaling"},
 			{"spec", "initProvider", "autoScalingEnabled"},
 		},
@@ -105,9 +107,19 @@ func (c *objectChange) onlyAddsNodes(f field) bool {
 
 func (s poolSize) showsAutoscaler(o *model.Object) bool {
 	return slices.ContainsFunc(s.autoscalerSigns, func(path []string) bool {
-		sign := o.Get(path...)
-		return !sign.Blank() && !poolspec.IsFalse(sign) || lacksVariableAt(o, sign.Path())
+		return slices.ContainsFunc(signsAt(o, path), func(sign model.Value) bool {
+			return !sign.Blank() && !poolspec.IsFalse(sign) || lacksVariableAt(o, sign.Path())
+		})
 	})
+}
+
+func signsAt(o *model.Object, path []string) []model.Value {
+	parent, last := o.Get(path[:len(path)-1]...), path[len(path)-1]
+	keys := []string{last}
+	if strings.HasSuffix(last, "/") {
+		keys = lists.Filter(model.Keys(parent), func(key string) bool { return strings.HasPrefix(key, last) })
+	}
+	return lists.Map(keys, func(key string) model.Value { return parent.Get(key) })
 }
 
 // autoscalerFinder searches both revisions for MachineAutoscalers, when first asked about a MachineSet.

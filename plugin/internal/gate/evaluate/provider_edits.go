@@ -69,8 +69,8 @@ func (c *objectChange) isHarmlessInHostedTemplate(f field) bool {
 		return false
 	}
 	editsReplicas := f.is("spec.template.spec") || f.is("spec.template.spec.replicas")
-	replicas := c.new.Find("spec", "template", "spec", "replicas")
-	mayBeZero := replicas.Exists() && ptr.Deref(replicas.Count(), 0) <= 0
+	replicas := c.new.Get("spec", "template", "spec", "replicas")
+	mayBeZero := replicas.Exists() && ptr.Deref(replicas.Count(), 0) <= 0 || lacksVariableAt(c.new, replicas.Path())
 	return !editsReplicas || !mayBeZero
 }
 
