@@ -17,6 +17,8 @@ func TestUnreadFilesBesideAnotherNodeManager(t *testing.T) {
 		"a translation":            {karpenterPool, translation, program.ExitOK},
 		"the version of a cluster": {karpenterPool, "{kubernetesVersion: v1.33.SIZE}\n", program.ExitFindings},
 		"the image of a pool":      {karpenterPool, "{nodePools: {web: {image: os-SIZE}}}\n", program.ExitFindings},
+		"a second document":        {karpenterPool, "{owner: shop}\n---\n{instanceType: mSIZE}\n", program.ExitFindings},
+		"a template":               {karpenterPool, "{{ if .large }}\ninstanceType: mSIZE\n{{ end }}\n", program.ExitFindings},
 		"nothing else makes nodes": {account, translation, program.ExitFindings},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -196,15 +196,17 @@ func (d scriptInputDetector) mayBeOnlyMachineSource(file pipeline.ChangedFile) b
 		return false
 	case !file.InBase() && d.headHasMachines():
 		return false // The file arrives together with the first rendered pools.
-	case d.baseHasOtherManagers() && !hasMachineKey(file):
+	case d.baseHasOtherManagers() && !mayHaveMachineKey(file):
 		return false // Those objects explain why the repository has a gate.
 	}
 	return file.ChangesValues()
 }
 
-func hasMachineKey(file pipeline.ChangedFile) bool {
+func mayHaveMachineKey(file pipeline.ChangedFile) bool {
 	before, after := file.Manifests()
-	return slices.ContainsFunc([]*manifest.File{before, after}, func(f *manifest.File) bool { return f != nil && len(render.MachineKeysOf(f.Document())) > 0 })
+	return slices.ContainsFunc([]*manifest.File{before, after}, func(f *manifest.File) bool {
+		return f != nil && (f.Err != nil || len(lists.FlatMap(f.Other, render.MachineKeysOf)) > 0)
+	})
 }
 
 // deliversOtherManagers leaves out the charts that a script may install, as deliversMachines does.
