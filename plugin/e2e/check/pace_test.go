@@ -138,6 +138,11 @@ func TestPaceOfAPool(t *testing.T) {
 			name: "a number beyond the size", sides: upgraded(six, rollingBy("maxUnavailable: 20")),
 			wantPace: `{"atOnce":6,"unavailable":6}`, wantPhrase: "all at once", wantWarning: "lets this rollout",
 		},
+		{name: "a pool without replicas may have any size", sides: upgraded(rollingBy("maxSurge: 3"))},
+		{
+			name: "a pool without replicas deletes first", sides: upgraded(rollingBy("maxSurge: 0, maxUnavailable: 1")),
+			wantPace: `{"atOnce":1,"unavailable":1}`,
+		},
 		{name: "an unreadable value", sides: upgraded(six, rollingBy(`maxSurge: 2, maxUnavailable: "<path:kv/pool#unavailable>"`))},
 		{
 			name:     "a lower size",
@@ -273,6 +278,22 @@ func TestEveryFormatShowsThePace(t *testing.T) {
 		assert.Contains(t, gateSince(t, "HEAD", 1, "-o", format), "rolls 6 machines, up to 3 at once, without a valid approval", format)
 	}
 	assert.Contains(t, approveWorkTree(t), "replace MachineDeployment/dev/web, all at once")
+}
+
+func TestAPoolWithTwoDefinitionsHasNoPace(t *testing.T) {
+	definitions := func(version string) edits {
+		return edits{
+			"clusters/a.yaml": pacedDeployment("web", version, "replicas: 3", rollingBy("maxSurge: 2")),
+			"clusters/b.yaml": pacedDeployment("web", version, "replicas: 9", rollingBy("maxUnavailable: 100%")),
+		}
+	}
+	enterHistory(t, definitions("v1.33.1"))
+	definitions("v1.33.2").write(t)
+
+	report := gateSince(t, "HEAD", 1)
+	assert.Contains(t, report, "rolls 9 machines: web")
+	assert.Contains(t, report, "rollout/none-available")
+	assert.NotContains(t, approveWorkTree(t), "at once")
 }
 
 func TestASlowerStrategyEndsTheWarningAndKeepsTheApproval(t *testing.T) {

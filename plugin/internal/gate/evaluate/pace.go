@@ -2,6 +2,8 @@ package evaluate
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/locate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
@@ -15,9 +17,12 @@ func addPaces(mgmt management.Cluster, sizes *size.Reader, locator *locate.Locat
 	if mgmt.Base == nil {
 		return warnings
 	}
+	copies := mgmt.Desired.Copies()
 	for _, p := range pools {
 		pace, warning := sizes.Pace(p.Rollout)
-		p.Pace = pace
+		if haveOneSpec(copies[verdict.DefinitionOf(p.Rollout)]) { // Another definition may have a faster strategy.
+			p.Pace = pace
+		}
 		if warning == nil {
 			continue
 		}
@@ -27,4 +32,9 @@ func addPaces(mgmt management.Cluster, sizes *size.Reader, locator *locate.Locat
 		warnings.Findings = append(warnings.Findings, *warning)
 	}
 	return warnings
+}
+
+func haveOneSpec(copies []*model.Object) bool {
+	specs := lists.Map(copies, func(o *model.Object) string { return manifest.Canonical(o.Find("spec")) })
+	return len(lists.Distinct(specs)) <= 1
 }

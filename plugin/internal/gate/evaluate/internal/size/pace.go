@@ -30,9 +30,13 @@ func (s *Reader) Pace(r *rollout.Rollout) (_ poolspec.Pace, warning *model.Findi
 		return poolspec.Pace{}, nil
 	}
 
-	pool := pacedPool(r, sizeAfter, r.Machines)
-	before := s.strategyIn(r, s.objectBefore)
 	machinesBefore, _ := s.Before(r)
+	machines := r.Machines
+	if machinesBefore == nil && sizeAfter.current() == nil {
+		machines = nil // Without replicas, the verdict counts the default, but anybody may have scaled the pool.
+	}
+	pool := pacedPool(r, sizeAfter, machines)
+	before := s.strategyIn(r, s.objectBefore)
 	poolBefore := pacedPool(r, sizeBefore, machinesBefore)
 	// Deleting first is the only way to replace a single machine where there is no room for a second.
 	hadSeveral := poolBefore.Most > 1 || poolBefore.Most == 0 && machinesBefore == nil
@@ -56,7 +60,8 @@ func (s *Reader) Pace(r *rollout.Rollout) (_ poolspec.Pace, warning *model.Findi
 	case hadSeveral && pool.Most != 1 && own.NoneAvailable && before.isKnown && !before.pace(poolBefore).NoneAvailable:
 		warning = new(delivery.NoneAvailable(sizeAfter.object, after.holder, at, r, delivery.InNextRollout))
 	}
-	if !mayRoll {
+	contradictsVerdict := r.Machines != nil && pace.AtOnce > *r.Machines
+	if !mayRoll || contradictsVerdict {
 		return poolspec.Pace{}, warning
 	}
 	return pace, warning
