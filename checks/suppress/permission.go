@@ -40,5 +40,5 @@ func (i Ignore) selectsPool(f *model.Finding, o *model.Object) bool {
 	if f.Pool.Name == "" || i.Subject != "" || f.Object == nil {
 		return false
 	}
-	return i.Object.matches(&model.ObjectRef{Kind: f.Pool.Kind, Namespace: f.Object.Namespace, Name: f.Pool.Name}, nil)
+	return i.Object.matches(&model.ObjectRef{Kind: f.Pool.Kind, Namespace: f.Object.Namespace, Name: f.Pool.Name}, f.Pool.Removed)
 }

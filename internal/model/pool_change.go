@@ -19,4 +19,6 @@ type PoolChange struct {
 	IsControlPlane bool
 	// Entry names a pool in a Cluster's topology, as "MachineDeployment/ci". Any other pool has a Name instead.
 	Entry, Name string
+	// Removed is the old manifest of a pool that the change removes. Only it has that pool's labels.
+	Removed *Object
 }

@@ -50,7 +50,9 @@ func (in *Input) PoolChange(r rollout.Rollout) model.PoolChange {
 	if in.FurtherActions != nil {
 		actions = append(actions, in.FurtherActions(r)...)
 	}
-	return DescribePool(r, actions...)
+	change := DescribePool(r, actions...)
+	change.Removed = in.removedObject(r)
+	return change
 }
 
 // PoolsWithPermission returns the pools that need no approval, because a permission covers their change.

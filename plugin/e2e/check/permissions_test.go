@@ -89,6 +89,48 @@ func TestAPermissionToRollDoesNotCoverAPossibleDeletion(t *testing.T) {
 	}
 }
 
+// A Cluster that cannot be evaluated has verdicts only for the pools that remain.
+func TestAPermissionToRollDoesNotCoverAPoolThatLeavesAnUnknownTopology(t *testing.T) {
+	const file, spare = "clusters/lab.yaml", "      - {class: worker, name: spare, replicas: 8}\n"
+	before := pacedTopology("image", "", "") + spare
+	for name, unknown := range map[string]string{
+		"a missing class":         textedit.All(before, "classRef: {name: std}", "classRef: {name: next}"),
+		"a version without value": textedit.All(before, "v1.33.2", "${VERSION}"),
+	} {
+		for _, tc := range []struct {
+			name, actions, after string
+			code                 int
+		}{
+			{name: "the pool stays", actions: "replace", after: unknown},
+			{name: "the pool goes", actions: "replace", after: textedit.All(unknown, spare, ""), code: 1},
+			{name: "the pool may go", actions: "replace, delete", after: textedit.All(unknown, spare, "")},
+		} {
+			t.Run(name+", and "+tc.name, func(t *testing.T) {
+				enterHistory(t, edits{file: before}.and(permitting("rollout/*", "lab", tc.actions)))
+				edits{file: tc.after}.write(t)
+				gateSince(t, "HEAD", tc.code)
+			})
+		}
+	}
+}
+
+func TestAPermissionSelectsARemovedPoolByItsOwnLabels(t *testing.T) {
+	const settings = "ignore: [{rule: 'rollout/*', object: {labels: {life: short}}, actions: [delete], reason: agreed}]\n"
+	for kind, pool := range map[string]struct{ manifest, cluster string }{
+		"MachineDeployment": {meadowPool, meadowCluster},
+		"NodePool":          {orchardPool, orchardCluster},
+	} {
+		for life, code := range map[string]int{"short": 0, "long": 1} {
+			t.Run(kind+" with a "+life+" life", func(t *testing.T) {
+				labelled := textedit.First(pool.manifest, "namespace: farm}", "namespace: farm, labels: {life: "+life+"}}")
+				enterHistory(t, prunedFolder.and(edits{"pools/apps.yaml": labelled, "pools/cluster.yaml": pool.cluster, ".rollout-pin.yaml": settings}))
+				edits{"pools/apps.yaml": ""}.write(t)
+				gateSince(t, "HEAD", code)
+			})
+		}
+	}
+}
+
 func TestAJobAsksToApproveOnlyThePoolsWithoutPermission(t *testing.T) {
 	const webMayShrink = `--ignore={"rule":"rollout/*","object":{"name":"web"},"actions":["scale-down"],"reason":"agreed"}`
 	emptied := func(pool string) string { return textedit.All(pool, "replicas: 3", "replicas: 0") }
