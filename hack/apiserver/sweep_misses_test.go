@@ -16,7 +16,7 @@ import (
 
 // miss is a kind of refusal that `check` does not predict.
 type miss struct {
-	// name is the first cell of its row in the manual.
+	// name is the first cell of its row in README.md.
 	name string
 	// foundWithCRDs is true if only the built-in schemas miss it.
 	foundWithCRDs bool
@@ -82,8 +82,8 @@ func knownMiss(mode schemaSource, tr trial) (name string, isKnown bool) {
 	return "not listed", false
 }
 
-func TestManualListsTheKnownMisses(t *testing.T) {
-	page, err := os.ReadFile("../../docs/rollouts.md")
+func TestReadmeListsTheKnownMisses(t *testing.T) {
+	page, err := os.ReadFile("README.md")
 	require.NoError(t, err)
 	rows := regexp.MustCompile(`(?m)^\| (.+?) \| .+ \| (Found|Missed) \|$`).FindAllStringSubmatch(string(page), -1)
 

@@ -19,7 +19,7 @@ LINKS
 <!-- ~make generate~ writes this page from internal/model/provider. -->
 
 The tables were written by reading each provider's source code, at the revision that its page names. The effect on a cloud's instances was inferred from the API calls that the provider makes.
-Only the AWS provider's controller was run, on [74 edits](accuracy.md#the-aws-provider), at the unreleased commit 2cf09d785 and against a simulated cloud.
+Only the AWS provider's controller [was run](accuracy.md#the-aws-provider), at the unreleased commit 2cf09d785 and against a simulated cloud.
 Where a page says so, the refused edits were also compared with the provider's running admission code: its CRDs, and its defaulting and validating webhooks. Each edit in that comparison set, changed or removed one field of a valid object.
 The replacements were compared in the same way only for the control planes of Talos, k0smotron and RKE2, with the running functions by which the provider decides that a machine is outdated.
 The tables cover the rules that compare an object with its previous state, but few of those that refuse an invalid value. To ask the provider's real webhooks, run ~check --server-dry-run~.
