@@ -43,7 +43,7 @@ func TestReference(t *testing.T) {
 	})
 	t.Run("has the JSON of every command", func(t *testing.T) {
 		for queue := root.Commands(); len(queue) > 0; queue = slices.Concat(queue[1:], queue[0].Commands()) {
-			if output := queue[0].Flag("output"); output != nil && strings.Contains(output.Usage, "json") {
+			if output := queue[0].Flag("output"); output != nil && !output.Hidden && strings.Contains(output.Usage, "json") {
 				assert.NotNil(t, shapes[commandName(queue[0])], "add %s to jsonOutputs", commandName(queue[0]))
 			}
 		}

@@ -89,7 +89,6 @@ func TestAPermissionToRollDoesNotCoverAPossibleDeletion(t *testing.T) {
 	}
 }
 
-// A Cluster that cannot be evaluated has verdicts only for the pools that remain.
 func TestAPermissionToRollDoesNotCoverAPoolThatLeavesAnUnknownTopology(t *testing.T) {
 	const file, spare = "clusters/lab.yaml", "      - {class: worker, name: spare, replicas: 8}\n"
 	before := pacedTopology("image", "", "") + spare
@@ -112,6 +111,18 @@ func TestAPermissionToRollDoesNotCoverAPoolThatLeavesAnUnknownTopology(t *testin
 			})
 		}
 	}
+}
+
+func TestAnApprovalOfAnUnknownTopologyDoesNotCoverALaterRemoval(t *testing.T) {
+	const file, spare = "clusters/lab.yaml", "      - {class: worker, name: spare, replicas: 8}\n"
+	before := pacedTopology("image", "", "") + spare
+	unknown := textedit.All(before, "classRef: {name: std}", "classRef: {name: next}")
+	enterHistory(t, edits{file: before})
+	edits{file: unknown}.write(t)
+	approveWorkTree(t)
+
+	edits{file: textedit.All(unknown, spare, "")}.write(t)
+	assert.Contains(t, gateSince(t, "HEAD", 1), "deletes 8 machines")
 }
 
 func TestAPermissionSelectsARemovedPoolByItsOwnLabels(t *testing.T) {

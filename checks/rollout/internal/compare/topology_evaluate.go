@@ -122,7 +122,8 @@ func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
 	return model.NotEvaluated{}, false
 }
 
-// markAllUnknown makes every verdict unknown, unless the topology is new and so cannot roll.
+// markAllUnknown makes the verdicts of the remaining pools unknown, unless the topology is new and so cannot roll.
+// A removed pool is deleted whatever the class generates.
 func (t *topology) markAllUnknown(note model.NotEvaluated) {
 	t.addPools()
 	for _, p := range t.pools {
@@ -132,4 +133,5 @@ func (t *topology) markAllUnknown(note model.NotEvaluated) {
 			p.setOutcome(unknown(note))
 		}
 	}
+	t.addRemovedPools()
 }

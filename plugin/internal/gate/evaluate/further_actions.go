@@ -1,8 +1,6 @@
 package evaluate
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -33,9 +31,6 @@ func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
 		for _, r := range poolsThatAnyDefinitionMayRoll(evaluated) {
 			found.add(verdict.KeyOf(&r), evaluated.mgmt.Scope.Folder, model.ActionReplace)
 		}
-		for _, r := range poolsBesideUnreportedRemoval(evaluated) {
-			found.add(verdict.KeyOf(&r), evaluated.mgmt.Scope.Folder, model.ActionDelete)
-		}
 		for _, possible := range evaluated.alternatives.pools {
 			if r := possible.pool.Rollout; gatedHarmOf(possible.pool) != machinesStay {
 				found.add(verdict.KeyOf(r), evaluated.mgmt.Scope.Folder, gate.ActionsOf(*r)...)
@@ -54,41 +49,6 @@ func poolsThatAnyDefinitionMayRoll(evaluated mgmtResult) []rollout.Rollout {
 	}
 	return lists.Filter(evaluated.allPools(evaluated.mgmt.Desired, evaluated.mgmt.Base), func(r rollout.Rollout) bool {
 		return r.GatedScaleDown != nil && r.Rolls != rollout.No && len(copies[verdict.DefinitionOf(&r)]) > 1
-	})
-}
-
-// poolsBesideUnreportedRemoval returns the pools of each topology that loses a pool without a verdict. If a Cluster
-// cannot be evaluated, as when it moves to a missing ClusterClass, only its remaining pools have verdicts. These then
-// stand for the deletion too.
-func poolsBesideUnreportedRemoval(evaluated mgmtResult) []rollout.Rollout {
-	mgmt := evaluated.mgmt
-	if mgmt.Base == nil {
-		return nil
-	}
-	ofTopologies := lists.Filter(evaluated.allPools(mgmt.Desired, mgmt.Base), func(r rollout.Rollout) bool {
-		return verdict.DefinitionOf(&r).GroupKind == model.ClusterKind
-	})
-	byCluster := lists.GroupBy(ofTopologies, func(r rollout.Rollout) model.Reference { return verdict.DefinitionOf(&r) })
-	return slices.Concat(lists.Filter(byCluster, func(pools []rollout.Rollout) bool {
-		cluster := verdict.DefinitionOf(&pools[0])
-		before, after := mgmt.Base.Find(cluster), mgmt.Desired.Find(cluster)
-		if before == nil || after == nil {
-			return false
-		}
-		reported := lists.Map(pools, func(r rollout.Rollout) workerEntry { return workerEntry{r.Kind, r.Pool} })
-		isKeptOrReported := lists.Set(append(reported, workerEntriesOf(after)...))
-		return slices.ContainsFunc(workerEntriesOf(before), func(e workerEntry) bool { return !isKeptOrReported[e] })
-	})...)
-}
-
-// workerEntry names a pool in a Cluster's topology.
-type workerEntry struct{ kind, name string }
-
-func workerEntriesOf(cluster *model.Object) []workerEntry {
-	return lists.FlatMap(model.WorkerLists, func(list model.WorkerList) []workerEntry {
-		return lists.Map(cluster.Find("spec", "topology", "workers", list.Field).Items(), func(entry model.Value) workerEntry {
-			return workerEntry{list.Kind.Kind, entry.Find("name").Text()}
-		})
 	})
 }
 
