@@ -64,6 +64,7 @@ func fileFlags() []namedFile {
 		{"approve", "filename", "new.yaml", asObjects, change + approving},
 		{"approve", "base", "old.yaml", asObjects, change + approving},
 		{"approve", "workload", "workload.yaml", asObjects, "-f drain/new.yaml --base drain/base.yaml --workload shop=workload.yaml" + approving},
+		{"approve", "offer-for", "report.json", byName, change + approving + " --offer-for report.json"},
 		{"admission test", "filename", "new.yaml", asObjects, "rollouts " + change},
 		{"admission test", "base", "old.yaml", asObjects, "rollouts " + change},
 		{"explain", "filename", "old.yaml", asObjects, "-f old.yaml -f list.yaml" + atNoon},

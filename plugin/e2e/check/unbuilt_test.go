@@ -365,7 +365,12 @@ func TestUnrelatedHidesNoEditThatPoolsDependOn(t *testing.T) {
 				return
 			}
 			gateBothWays(t, program.ExitFindings, c.fails, "--unrelated", "common")
-			assert.NotContains(t, gateBothWays(t, program.ExitFindings, c.fails), "--unrelated")
+
+			// The advice for an edited ConfigMap may name its possible reader, which must not hide the pool either.
+			const forReader = "--unrelated downloads.example.com/install.yaml"
+			report := gateBothWays(t, program.ExitFindings, c.fails)
+			assert.NotContains(t, strings.ReplaceAll(report, forReader, ""), "--unrelated")
+			gateBothWays(t, program.ExitFindings, c.fails, strings.Fields(forReader)...)
 		})
 	}
 }

@@ -98,7 +98,7 @@ var listsOfCheckOnly = []rbacv1.PolicyRule{{
 }}
 
 // comparedOnlyInFiles are the cases that edit an installer or a mutating policy.
-var comparedOnlyInFiles = []string{}
+var comparedOnlyInFiles = []string{"installers-against-dump"}
 
 // intendedDifference returns why the gate may answer differently in a cluster, or "" if it must not.
 func intendedDifference(tr trial, fromFile, live answer) string {
