@@ -9,7 +9,7 @@
 #   hack/tool.sh actionlint  actionlint
 #   hack/tool.sh helm        helm registry
 #   hack/tool.sh flux        kustomize-controller
-#   hack/tool.sh flux-latest kustomize-controller of the latest Flux, which needs a newer Go
+#   hack/tool.sh flux-latest kustomize-controller of the latest Flux
 #   hack/tool.sh argocd      argocd
 #   hack/tool.sh helm-controller
 #
@@ -35,19 +35,17 @@ build() { # build NAME [FLAG...] PACKAGE
   (cd "$tool" && go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
   mv "$dir/$1.tmp" "$dir/$1"
 }
-# These tools need a newer Go, which the go command downloads. They share no build cache
-# with the plugin, so they are compiled without optimisation, which is quicker.
-build_with_newer_go() { # build_with_newer_go NAME PACKAGE
-  GOTOOLCHAIN=auto build "$1" -gcflags='all=-N -l -dwarf=false' "$2"
+# These tools share no build cache with the plugin, so they are compiled without optimisation, which is quicker.
+build_unoptimised() { # build_unoptimised NAME PACKAGE
+  build "$1" -gcflags='all=-N -l -dwarf=false' "$2"
 }
-# The tests run with the older Go, which cannot download such a module, so the CRDs go beside the program.
+# The module of the tests has another release of the controller, or none, so the CRDs go beside the program.
 build_flux_controller() { # build_flux_controller NAME
   [ -x "$dir/$1" ] && return
   local module=github.com/fluxcd/$1
-  export GOTOOLCHAIN=auto
   go -C "$tool" mod download "$module"
   cat "$(go -C "$tool" list -m -f '{{.Dir}}' "$module")"/config/crd/bases/*.yaml >"$dir/crds.yaml"
-  build_with_newer_go "$1" "$module"
+  build_unoptimised "$1" "$module"
 }
 case $tool in
 kube)
@@ -65,7 +63,7 @@ helm)
 flux) build kustomize-controller github.com/fluxcd/kustomize-controller ;;
 flux-latest) build_flux_controller kustomize-controller ;;
 helm-controller) build_flux_controller helm-controller ;;
-argocd) build_with_newer_go argocd github.com/argoproj/argo-cd/v3/cmd ;;
+argocd) build_unoptimised argocd github.com/argoproj/argo-cd/v3/cmd ;;
 lint) build golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
 kustomize) build kustomize sigs.k8s.io/kustomize/kustomize/v5 ;;
 bench) build kubeconform github.com/yannh/kubeconform/cmd/kubeconform ;;

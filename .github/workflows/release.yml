@@ -16,7 +16,7 @@ jobs:
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       # The version in go.mod is a minimum. Given that file, the action installs exactly that patch release.
-      with: {go-version: "1.26", check-latest: true, cache: false}
+      with: {go-version: "1.27", check-latest: true, cache: false}
     - run: go run -C hack/release . -version "$GITHUB_REF_NAME" -out ../../dist
     - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:

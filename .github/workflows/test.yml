@@ -19,7 +19,7 @@ jobs:
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
@@ -34,7 +34,7 @@ jobs:
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: .ci/run full demo test test-race
   smoke:
     strategy:
@@ -49,7 +49,7 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true}
+      with: {go-version: "1.27", check-latest: true}
     - run: . hack/env.sh && go build -o bin/ ./cmd/kubectl-rollout_pin
     - run: hack/smoke.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
     - run: hack/demo.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
@@ -62,7 +62,7 @@ jobs:
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
@@ -79,7 +79,7 @@ jobs:
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
@@ -98,7 +98,7 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
@@ -114,7 +114,7 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:

@@ -62,7 +62,7 @@ runs:
   - name: Install Go
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
     uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-    with: {go-version: "1.26", check-latest: true, cache: false}
+    with: {go-version: "1.27", check-latest: true, cache: false}
   - name: Install
     shell: bash
     env:

@@ -8,7 +8,7 @@
 #       ROLLOUT_PIN_ARGS: --require-approval --fetch
 .rollout-pin:
   # Any image with bash, git and curl will do. Go and make are used only if the version is a commit or branch.
-  image: golang:1.26
+  image: golang:1.27
   variables:
     # The short names of the options. Empty values hide those of the pipeline's own variables.
     VERSION: ""

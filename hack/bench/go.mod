@@ -1,6 +1,6 @@
 module github.com/rollout-pin/kubectl-rollout-pin/hack/bench
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/yannh/kubeconform/cmd/kubeconform
 

@@ -1,6 +1,6 @@
 module github.com/rollout-pin/kubectl-rollout-pin/hack/flux
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/fluxcd/kustomize-controller
 

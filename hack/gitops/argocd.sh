@@ -16,8 +16,8 @@ KUBEBUILDER_ASSETS=$(../tool.sh kube)
 ROLLOUT_PIN_HELM=$(../tool.sh helm)
 ROLLOUT_PIN_KUSTOMIZE=$(../tool.sh kustomize)
 ROLLOUT_PIN_ARGOCD=$(../tool.sh argocd)
-GOTOOLCHAIN=auto go -C ../argocd mod download github.com/argoproj/argo-cd/v3
-ROLLOUT_PIN_ARGOCD_SOURCE=$(GOTOOLCHAIN=auto go -C ../argocd list -m -f '{{.Dir}}' github.com/argoproj/argo-cd/v3)
+go -C ../argocd mod download github.com/argoproj/argo-cd/v3
+ROLLOUT_PIN_ARGOCD_SOURCE=$(go -C ../argocd list -m -f '{{.Dir}}' github.com/argoproj/argo-cd/v3)
 export KUBEBUILDER_ASSETS ROLLOUT_PIN_HELM ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_ARGOCD ROLLOUT_PIN_ARGOCD_SOURCE
 export ROLLOUT_PIN_REQUIRE=all
 

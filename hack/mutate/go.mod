@@ -1,3 +1,3 @@
 module github.com/rollout-pin/kubectl-rollout-pin/hack/mutate
 
-go 1.26.0
+go 1.27.0

@@ -1,6 +1,6 @@
 module github.com/rollout-pin/kubectl-rollout-pin/hack/upstream
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/rollout-pin/kubectl-rollout-pin v0.0.0-00010101000000-000000000000
