@@ -1,7 +1,7 @@
 version: "2"
 run:
   # One version for all modules, because it is part of the cache key.
-  go: "1.26"
+  go: "1.27"
 linters:
   default: none
   enable:
