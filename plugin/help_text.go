@@ -113,5 +113,6 @@ func flagUsage(f *pflag.Flag) (name, text string) {
 	line := set.FlagUsages()
 	indent := strings.Index(line, "-")
 	name, text, _ = strings.Cut(line[indent:], "   ")
-	return line[:indent] + name, text
+	// As in kubectl's help, a switch has no value.
+	return line[:indent] + strings.TrimSuffix(name, "[=true|false]"), text
 }

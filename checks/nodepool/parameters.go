@@ -68,9 +68,8 @@ func ParseAssumption(text string) (Assumption, error) {
 	var a Assumption
 	a.Key = Key(left)
 	a.Value = value
-	if i := strings.LastIndexByte(left, ':'); i >= 0 {
-		a.Pool = left[:i]
-		a.Key = Key(left[i+1:])
+	if pool, key, hasPool := strings.CutLast(left, ":"); hasPool {
+		a.Pool, a.Key = pool, Key(key)
 		if a.Pool == "" || strings.Contains(a.Pool, ":") {
 			return Assumption{}, fmt.Errorf("%q has no pool name before the colon", text)
 		}

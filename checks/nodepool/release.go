@@ -73,11 +73,11 @@ func versionFromTag(p *Pool) (Fact, bool) {
 
 // TagVersion returns the version in the tag of a release image, or "" for a digest or another tag.
 func TagVersion(image string) string {
-	colon := strings.LastIndexByte(image, ':')
-	if colon < 0 || strings.Contains(image, "@") {
+	_, tag, hasTag := strings.CutLast(image, ":")
+	if !hasTag || strings.Contains(image, "@") {
 		return ""
 	}
-	if m := releaseTag.FindStringSubmatch(image[colon+1:]); m != nil {
+	if m := releaseTag.FindStringSubmatch(tag); m != nil {
 		return m[1]
 	}
 	return ""

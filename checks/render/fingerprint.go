@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // secretMark is hashed in place of a secret value. It is not a JSON string, so no real value can equal
@@ -74,18 +75,34 @@ func writeLine(w io.Writer, text string) {
 // needsEncoder reports whether a character may need escaping in JSON.
 func needsEncoder(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }
 
+// writeString writes a JSON string. Stored pins have an escape for each byte that is no UTF-8, whereas
+// encoding/json writes the replacement character itself.
 func writeString(buf *bytes.Buffer, text string) {
+	buf.WriteByte('"')
+	start := 0
+	for i, r := range text {
+		if r == utf8.RuneError && !strings.HasPrefix(text[i:], string(utf8.RuneError)) {
+			writeEscaped(buf, text[start:i])
+			buf.WriteString(`\ufffd`)
+			start = i + 1
+		}
+	}
+	writeEscaped(buf, text[start:])
+	buf.WriteByte('"')
+}
+
+// writeEscaped writes valid UTF-8 as it stands between the quotes of a JSON string.
+func writeEscaped(buf *bytes.Buffer, text string) {
 	if !strings.ContainsFunc(text, needsEncoder) {
-		buf.WriteByte('"')
 		buf.WriteString(text)
-		buf.WriteByte('"')
 		return
 	}
 
-	enc := json.NewEncoder(buf)
+	var quoted bytes.Buffer
+	enc := json.NewEncoder(&quoted)
 	enc.SetEscapeHTML(false)
 	_ = enc.Encode(text) // a string always encodes
-	buf.Truncate(buf.Len() - 1)
+	buf.Write(quoted.Bytes()[len(`"`) : quoted.Len()-len("\"\n")])
 }
 
 func formatDigest(h hash.Hash) string { return "sha256:" + hex.EncodeToString(h.Sum(nil)) }

@@ -58,7 +58,7 @@ func TestTheWorkOfADiffGrowsAsItsInput(t *testing.T) {
 }
 
 func TestAPlainTextIsWrittenAsTheEncoderWritesIt(t *testing.T) {
-	texts := []string{"", "\u2028", "\xff"}
+	texts := []string{"", "\u2028", "\ufffd"}
 	for r := range rune(256) {
 		texts = append(texts, "a"+string(r))
 	}

@@ -206,7 +206,7 @@ func (p *program) shapeOfNamed(t *types.Named) *shape {
 	switch t.String() {
 	case "time.Time":
 		return &shape{kind: jsonString}
-	case "encoding/json.RawMessage":
+	case "encoding/json/jsontext.Value": // json.RawMessage is an alias of it.
 		return &shape{kind: jsonAny}
 	}
 	if marshal := lookupMethod(t, "MarshalJSON"); marshal != nil {

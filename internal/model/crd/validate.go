@@ -54,9 +54,9 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
 	return lists.Filter(s.validate(o, nil), func(v Violation) bool {
 		value, before := o.Follow(v.Field), old.Follow(v.Field)
-		if dot := strings.LastIndexByte(v.Field, '.'); dot >= 0 && !value.Exists() {
+		if parent, name, isNested := strings.CutLast(v.Field, "."); isNested && !value.Exists() {
 			isDroppedByConversion := before.Exists() && IsEmpty(before)
-			return !isDroppedByConversion && !oldReferenceLacks(old, v.Field[:dot], v.Field[dot+1:]) && !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
+			return !isDroppedByConversion && !oldReferenceLacks(old, parent, name) && !hasMoved(o.Follow(parent), old.Find("spec"))
 		}
 		rules := sharedTable(o.APIVersion, o.Kind).find(v.Field).Rules
 		if slices.ContainsFunc(rules, func(r Rule) bool { return r.Message == v.Message }) && Equal(value, before) {

@@ -101,8 +101,8 @@ func (m *assessment) validateGenerated(desired *model.Object, old engine.Object)
 // isPatchedIn reports whether a field of a generated spec has another value than its template. The template is
 // validated like any manifest, and the cluster may store it without its empty fields.
 func isPatchedIn(spec, template model.Value, field string) bool {
-	if dot := strings.LastIndexByte(field, '.'); dot >= 0 && !spec.Follow(field).Exists() {
-		return !crd.Equal(spec.Follow(field[:dot]), template.Follow(field[:dot])) // The mapping lacks a required field.
+	if parent, _, isNested := strings.CutLast(field, "."); isNested && !spec.Follow(field).Exists() {
+		return !crd.Equal(spec.Follow(parent), template.Follow(parent)) // The mapping lacks a required field.
 	}
 	value := spec.Follow(field)
 	// Converting a template through its Go type can leave an empty map. An empty list does not count either, because
