@@ -248,6 +248,7 @@ func parseGateAnswer(t *testing.T, printed answer) gateAnswer {
 			result.machines += verdict.Machines
 		}
 	}
+	slices.Sort(result.deleted)
 	for _, unit := range report.Units {
 		if (unit.Kind == "Manifests" || unit.Kind == "Kustomize") && !slices.Contains(result.manualFolders, unit.Name) {
 			result.manualFolders = append(result.manualFolders, unit.Name)

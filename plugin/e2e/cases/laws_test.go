@@ -105,8 +105,10 @@ func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 	c.expect(blocked.mentions("rollout-pin approve"), "%s: the report of %s does not offer approve", trial, blocked.errors)
 
 	approved := c.check(base, c.approveAll(base, head))
-	if len(blocked.predictions) > 0 && slices.Equal(slices.Compact(slices.Clone(approved.errors)), []string{"rollout/too-many"}) {
-		return // The machines count once the refusal is accepted, and that limit is final.
+	// The limit is final. The machines count once a refusal is accepted, and otherwise the first report must name it.
+	expectsLimit := len(blocked.predictions) > 0 || blocked.mentions("maxMachines")
+	if expectsLimit && slices.Equal(slices.Compact(slices.Clone(approved.errors)), []string{"rollout/too-many"}) {
+		return
 	}
 	c.expect(len(approved.errors) == 0 && !approved.isFinal(), "%s: locked out by %s %s", trial, approved.errors, approved.Stderr)
 
