@@ -303,5 +303,10 @@ func (h *history) passesTogether(commits []pullRequest, pool string) bool {
 			promised = before.count > 0 && (after.count > 0 || !exists)
 		}
 	}
-	return promised
+
+	// The approval of a scale-down names one size, so it does not cover a pool that has since grown back in part.
+	sizeIn := func(commit pullRequest) int { return commit.fleet.machines()[pool].count }
+	last := sizeIn(commits[len(commits)-1])
+	grewBackInPart := last < sizeIn(commits[0]) && slices.ContainsFunc(commits, func(c pullRequest) bool { return sizeIn(c) < last })
+	return promised && !grewBackInPart
 }
