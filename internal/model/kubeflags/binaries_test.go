@@ -133,8 +133,8 @@ func (b binary) checkFlags(t *testing.T, previous binary) {
 	}
 }
 
-// typesOfForms are what --help prints after the name of a flag.
-var typesOfForms = map[string]string{"boolean": "( |$)", "integer": "(int|int32|Level) ", "duration": "duration "}
+// typesOfForms are what --help prints after the name of a flag. That of a boolean depends on the version of pflag.
+var typesOfForms = map[string]string{"boolean": `(\[=true\|false\]|  | $)`, "integer": " (int|int32|Level) ", "duration": " duration "}
 
 func (b binary) checkForms(t *testing.T) {
 	for _, name := range b.flags {
@@ -142,7 +142,7 @@ func (b binary) checkForms(t *testing.T) {
 		if f == nil || typesOfForms[f.Form] == "" {
 			continue
 		}
-		typed := regexp.MustCompile(`(?m)^ +(-\w, )?--` + name + " " + typesOfForms[f.Form])
+		typed := regexp.MustCompile(`(?m)^ +(-\w, )?--` + name + typesOfForms[f.Form])
 		assert.True(t, typed.MatchString(b.help), "is --%s a %s?", name, f.Form)
 	}
 }
