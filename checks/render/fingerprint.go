@@ -75,34 +75,37 @@ func writeLine(w io.Writer, text string) {
 // needsEncoder reports whether a character may need escaping in JSON.
 func needsEncoder(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }
 
-// writeString writes a JSON string. Stored pins have an escape for each byte that is no UTF-8, whereas
-// encoding/json writes the replacement character itself.
+// writeString writes a JSON string.
 func writeString(buf *bytes.Buffer, text string) {
 	buf.WriteByte('"')
+	if strings.ContainsFunc(text, needsEncoder) {
+		writeEscaped(buf, text)
+	} else {
+		buf.WriteString(text)
+	}
+	buf.WriteByte('"')
+}
+
+// writeEscaped writes text as it stands between the quotes of a JSON string. Stored pins have an escape for
+// each byte that is no UTF-8, whereas encoding/json writes the replacement character itself.
+func writeEscaped(buf *bytes.Buffer, text string) {
 	start := 0
 	for i, r := range text {
 		if r == utf8.RuneError && !strings.HasPrefix(text[i:], string(utf8.RuneError)) {
-			writeEscaped(buf, text[start:i])
+			buf.Write(escapeUTF8(text[start:i]))
 			buf.WriteString(`\ufffd`)
 			start = i + 1
 		}
 	}
-	writeEscaped(buf, text[start:])
-	buf.WriteByte('"')
+	buf.Write(escapeUTF8(text[start:]))
 }
 
-// writeEscaped writes valid UTF-8 as it stands between the quotes of a JSON string.
-func writeEscaped(buf *bytes.Buffer, text string) {
-	if !strings.ContainsFunc(text, needsEncoder) {
-		buf.WriteString(text)
-		return
-	}
-
+func escapeUTF8(text string) []byte {
 	var quoted bytes.Buffer
 	enc := json.NewEncoder(&quoted)
 	enc.SetEscapeHTML(false)
 	_ = enc.Encode(text) // a string always encodes
-	buf.Write(quoted.Bytes()[len(`"`) : quoted.Len()-len("\"\n")])
+	return quoted.Bytes()[len(`"`) : quoted.Len()-len("\"\n")]
 }
 
 func formatDigest(h hash.Hash) string { return "sha256:" + hex.EncodeToString(h.Sum(nil)) }
