@@ -118,11 +118,11 @@ func hasOnlyZeros(v model.Value) bool {
 // as it does once it has set any default. That adds the zero value of a missing field without omitempty. For
 // v1beta1, the conversion to v1beta2 and back also drops optional fields that are empty.
 func isRepairedByEncoding(o *model.Object, path string) bool {
-	dot := strings.LastIndexByte(path, '.')
-	if dot < 0 || strings.HasSuffix(path, "]") {
+	parentPath, name, hasParent := strings.CutLast(path, ".")
+	if !hasParent || strings.HasSuffix(path, "]") {
 		return false
 	}
-	parent, name := sharedTable(o.APIVersion, o.Kind).find(path[:dot]), path[dot+1:]
+	parent := sharedTable(o.APIVersion, o.Kind).find(parentPath)
 	if !o.Follow(path).Exists() {
 		return slices.Contains(parent.ZeroFilled, name)
 	}

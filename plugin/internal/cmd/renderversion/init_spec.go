@@ -104,11 +104,11 @@ func (o *renderInitOptions) versionSource() (render.VersionFrom, error) {
 		return render.VersionFrom{Value: yaml.Node{Kind: yaml.ScalarNode, Value: "1"}}, nil
 	}
 	from = cmp.Or(from, filepath.Join(o.chart.Path, "Chart.yaml")+":version")
-	colon := strings.LastIndex(from, ":")
-	if colon < 1 || colon == len(from)-1 {
+	file, name, _ := strings.CutLast(from, ":")
+	if file == "" || name == "" {
 		return render.VersionFrom{}, fmt.Errorf("--version-from %s: use FILE.go:CONSTANT or FILE.yaml:FIELD", from)
 	}
-	file, name := o.relativeToPin(from[:colon]), from[colon+1:]
+	file = o.relativeToPin(file)
 	if filepath.Ext(file) == ".go" {
 		return render.VersionFrom{GoConst: &render.GoConstSource{File: file, Name: name}}, nil
 	}
