@@ -114,7 +114,7 @@ func (o *Object) hasUnsubstituted(p Placeholder, inAnyField bool) bool {
 
 // unsetVariablesNote tells the user which fields of the object are unknown, and how to supply them.
 func (o *Object) unsetVariablesNote() NotEvaluated {
-	var fields, setFlags []string
+	var fields []string
 	for _, p := range o.Placeholders {
 		if p.isUnknownChartValue() {
 			return NotEvaluated{
@@ -124,11 +124,16 @@ func (o *Object) unsetVariablesNote() NotEvaluated {
 		}
 		if p.leavesFieldUnknown() {
 			fields = append(fields, fmt.Sprintf("%s of %s", p, p.Field))
-			setFlags = append(setFlags, shell.Command("--set %s=VALUE", p.Name))
 		}
 	}
 	return NotEvaluated{
 		ID: "placeholder", Object: o.Ref(), Because: "fields that depend on these unset variables are not evaluated: " + strings.Join(fields, ", "),
-		How: "give " + strings.Join(lists.Distinct(setFlags), " ") + ", or pass a file of values with --set-from FILE",
+		How: SetVariablesAdvice(lists.Filter(o.Placeholders, Placeholder.leavesFieldUnknown)),
 	}
+}
+
+// SetVariablesAdvice says how to supply the values of variables.
+func SetVariablesAdvice(variables []Placeholder) string {
+	flags := lists.Map(variables, func(p Placeholder) string { return shell.Command("--set %s=VALUE", p.Name) })
+	return "give " + strings.Join(lists.Distinct(flags), " ") + ", or pass a file of values with --set-from FILE"
 }

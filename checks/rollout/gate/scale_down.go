@@ -39,7 +39,11 @@ func scaleDownSuffix(s *poolspec.ScaleDown) string {
 // hiddenSizeFinding returns the finding for a pool whose new size cannot be read.
 func (in *Input) hiddenSizeFinding(r rollout.Rollout) model.Finding {
 	message := "it is unknown whether " + poolName(r) + " loses machines, because its new size cannot be read"
-	return in.refusalFinding(r, refusalText{statement: message}, model.Remedy{Text: model.RealValuesAdvice})
+	advice := model.RealValuesAdvice
+	if variables := r.GatedScaleDown.Variables; len(variables) > 0 {
+		advice = model.SetVariablesAdvice(variables)
+	}
+	return in.refusalFinding(r, refusalText{statement: message}, model.Remedy{Text: advice})
 }
 
 // aboutScaleDown points a finding at the new size. It also adds that size to the key that baselines

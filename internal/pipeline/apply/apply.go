@@ -73,6 +73,8 @@ type Outcome struct {
 	Condition *Condition
 	// HiddenReplicaFields are the replicas fields that may change to a number that cannot be read.
 	HiddenReplicaFields []string
+	// UnsetSizes are the variables without a value that the change puts into some of those fields.
+	UnsetSizes []model.Placeholder
 
 	// WhyDeletedIfRefused, if set, says why the object is deleted if the API server refuses its update, as
 	// under a Kustomization with spec.force.

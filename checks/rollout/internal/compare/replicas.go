@@ -32,10 +32,17 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 		return
 	}
 
-	dropped, found := p.droppedReplicas()
-	if mayHideReplicas(p.new) {
+	if variables := m.droppedUnsetSize(p); len(variables) > 0 {
+		p.Machines = nil
+		p.setOutcome(p.currentOutcome().inDoubt(model.NotEvaluated{
+			ID:      "opaque-value",
+			Because: "replicas of " + p.title() + " is removed and its old value is a variable, so falling back to the default size can delete machines",
+			How:     "keep replicas, or " + model.SetVariablesAdvice(variables),
+		}))
 		return
 	}
+
+	dropped, found := p.droppedReplicas()
 	if !found {
 		m.noteUnprovenRemoval(p)
 		return
@@ -61,7 +68,7 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 // noteUnprovenRemoval says that a pool may shrink, if its manifest lacks replicas and the base cannot show whether the
 // previous manifest had them. That is no verdict, because it would block every sync of a pool that is scaled by hand.
 func (m *assessment) noteUnprovenRemoval(p *pool) {
-	if p.topology != nil || !p.hasDefaultSize() || !ownership.IsFromCluster(p.old) || p.new.Get("spec", "replicas").Exists() {
+	if p.topology != nil || !p.hasDefaultSize() || !ownership.IsFromCluster(p.old) || hasReplicas(p.new, p.new.Get("spec")) {
 		return
 	}
 	oldSize, _ := p.old.Get("spec", "replicas").Int()
@@ -94,7 +101,7 @@ func (p *pool) droppedReplicas() (_ DroppedReplicas, found bool) {
 		return DroppedReplicas{}, false // the live object's replicas may never have been in the manifest
 	}
 	oldSize, hadReplicas := p.old.Get("spec", "replicas").Int()
-	if !hadReplicas || p.new.Get("spec", "replicas").Exists() {
+	if !hadReplicas || hasReplicas(p.new, p.new.Get("spec")) {
 		return DroppedReplicas{}, false
 	}
 	spec := p.new.Get("spec")
@@ -103,19 +110,12 @@ func (p *pool) droppedReplicas() (_ DroppedReplicas, found bool) {
 
 // droppedEntryReplicas is droppedReplicas for an entry of spec.topology. p.old and p.new are Clusters.
 func (p *pool) droppedEntryReplicas() (_ DroppedReplicas, found bool) {
-	newEntry := p.entry
-	if p.isControlPlaneEntry() {
-		newEntry = p.new.Get("spec", "topology", "controlPlane")
-	}
-	if newEntry.Find("replicas").Exists() {
+	newEntry := p.newReplicasParent()
+	if hasReplicas(p.new, newEntry) {
 		return DroppedReplicas{}, false
 	}
 
-	oldEntry := p.old.Get("spec", "topology", "controlPlane")
-	if p.isWorkerEntry() {
-		oldEntry = workerEntries(p.old)[p.key]
-	}
-	oldSize, hadReplicas := oldEntry.Get("replicas").Int()
+	oldSize, hadReplicas := p.oldReplicasParent().Get("replicas").Int()
 	if !hadReplicas {
 		return DroppedReplicas{}, false
 	}
@@ -130,6 +130,28 @@ func (p *pool) droppedEntryReplicas() (_ DroppedReplicas, found bool) {
 		parent = p.new.Get("spec", "topology")
 	}
 	return DroppedReplicas{OldSize: oldSize, Parent: parent}, parent.Present()
+}
+
+// oldReplicasParent returns the map that holds the pool's replicas before the change.
+func (p *pool) oldReplicasParent() model.Value {
+	switch {
+	case p.topology == nil:
+		return p.old.Get("spec")
+	case p.isWorkerEntry():
+		return workerEntries(p.old)[p.key]
+	}
+	return p.old.Get("spec", "topology", "controlPlane")
+}
+
+// newReplicasParent returns that map after the change.
+func (p *pool) newReplicasParent() model.Value {
+	switch {
+	case p.topology == nil:
+		return p.new.Get("spec")
+	case p.isControlPlaneEntry():
+		return p.new.Get("spec", "topology", "controlPlane")
+	}
+	return p.entry
 }
 
 // defaultReplicas returns the size that a pool of oldSize gets without replicas: 1, or oldSize within

@@ -35,6 +35,7 @@ func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []v
 
 		scaleDown := poolspec.ScaleDown{
 			HiddenDigest: hiddenSizeDigest(hidden),
+			Variables:    hidden.Variables(),
 			Holder:       hidden.Outcome.Reference, // the object that has the replicas field
 			Position:     hidden.Warning().Position,
 		}
@@ -78,8 +79,11 @@ func hiddenSizeDigest(hidden delivered.HiddenSize) string {
 			valueDigests = append(valueDigests, opaque.Token)
 		}
 	}
-	if len(valueDigests) == 0 { // Only the old value was hidden.
-		return head.Follow(hidden.Field).Text()
+	if len(valueDigests) > 0 {
+		return strings.Join(valueDigests, " ")
 	}
-	return strings.Join(valueDigests, " ")
+	if variables := hidden.Variables(); len(variables) > 0 {
+		return variables[0].Text
+	}
+	return head.Follow(hidden.Field).Text() // Only the old value was hidden.
 }

@@ -28,7 +28,16 @@ func HiddenSizes(mgmt management.Cluster) []HiddenSize {
 	return out
 }
 
+// Variables lists the variables without a value that the change puts into the field.
+func (h HiddenSize) Variables() []model.Placeholder {
+	return lists.Filter(h.Outcome.UnsetSizes, func(p model.Placeholder) bool { return p.Field == h.Field })
+}
+
 // Warning returns the finding that says that the pool may be scaled down.
 func (h HiddenSize) Warning() model.Finding {
-	return delivery.HiddenSize(syncplan.LastManifest(h.Outcome), h.Field)
+	warning := delivery.HiddenSize(syncplan.LastManifest(h.Outcome), h.Field)
+	if variables := h.Variables(); len(variables) > 0 {
+		warning.Position = variables[0].Position // The rendered manifest lacks the field.
+	}
+	return warning
 }

@@ -14,7 +14,8 @@
 //
 // A size that SOPS has encrypted may be any number:
 //
-//   - If the ciphertext of replicas changes, rollout/scale-down warns without a count.
+//   - If the ciphertext of replicas changes, rollout/scale-down warns without a count. It also does if the
+//     field gets a variable without a value.
 //   - If a chart writes replicas only under an `if` on an encrypted value, the field may disappear. The
 //     pool's verdict is then unknown.
 //   - Removing the size fails the gate. So does a rollout of that pool under --max-machines.
