@@ -18,6 +18,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/utils/ptr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
@@ -180,6 +181,8 @@ type gateAnswer struct {
 	unapproved, replaced, deleted []string
 	// machines is the size of the pools that roll or may roll, which counts towards --max-machines.
 	machines int
+	// hasUncountedPool is true if the report does not show the size of such a pool.
+	hasUncountedPool bool
 	// manualFolders are the folders that no Flux or Argo CD object applies.
 	manualFolders []string
 }
@@ -213,7 +216,7 @@ func parseGateAnswer(t *testing.T, printed answer) gateAnswer {
 	var report struct {
 		Rollouts, NodePools []struct {
 			Kind, Name, Pool, Rolls, How string
-			Machines                     int
+			Machines                     *int
 		}
 		Units    []struct{ Kind, Name string }
 		Findings []struct {
@@ -245,7 +248,8 @@ func parseGateAnswer(t *testing.T, printed answer) gateAnswer {
 			result.replaced = append(result.replaced, name)
 		}
 		if verdict.Rolls != "no" {
-			result.machines += verdict.Machines
+			result.machines += ptr.Deref(verdict.Machines, 0)
+			result.hasUncountedPool = result.hasUncountedPool || verdict.Machines == nil
 		}
 	}
 	slices.Sort(result.deleted)

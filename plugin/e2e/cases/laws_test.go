@@ -7,6 +7,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
 )
 
 // A case holds one change, but a team also reverts, makes exceptions and merges several commits. These
@@ -105,9 +109,10 @@ func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 	c.expect(blocked.mentions("rollout-pin approve"), "%s: the report of %s does not offer approve", trial, blocked.errors)
 
 	approved := c.check(base, c.approveAll(base, head))
-	// The limit is final. The machines count once a refusal is accepted, and otherwise the first report must name it.
-	expectsLimit := len(blocked.predictions) > 0 || blocked.mentions("maxMachines")
-	if expectsLimit && slices.Equal(slices.Compact(slices.Clone(approved.errors)), []string{"rollout/too-many"}) {
+	// The limit is final, so the first report must name it. Only the machines of a refused change count later.
+	if slices.Equal(slices.Compact(slices.Clone(approved.errors)), []string{"rollout/too-many"}) {
+		isAnnounced := c.mayExceedLimit(base, blocked) && blocked.mentions("an approval does not override the limit")
+		c.expect(isAnnounced || len(blocked.predictions) > 0, "%s: only the approval reveals the limit", trial)
 		return
 	}
 	c.expect(len(approved.errors) == 0 && !approved.isFinal(), "%s: locked out by %s %s", trial, approved.errors, approved.Stderr)
@@ -115,6 +120,13 @@ func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 	if len(blocked.predictions) > 0 {
 		c.expect(!c.check(base, c.approve(base, head)).passes(), "%s: approve accepts %s without its name", trial, blocked.predictions)
 	}
+}
+
+// mayExceedLimit reports whether the pools of an answer may have more machines than the settings allow.
+func (c lawCase) mayExceedLimit(base revisionFiles, a gateAnswer) bool {
+	var settings struct{ MaxMachines *int }
+	require.NoError(c.t, yaml.Unmarshal([]byte(base[lawSettings]), &settings))
+	return settings.MaxMachines != nil && (a.hasUncountedPool || a.machines > *settings.MaxMachines)
 }
 
 func TestLawApprovalCoversOnlyWhatWasReported(t *testing.T) {
@@ -260,4 +272,10 @@ func (c lawCase) expectPassTogether(trial string, history ...revisionFiles) {
 	}
 	together := c.check(history[0], merged)
 	c.expect(len(together.unapproved) == 0, "%s: each commit passes, but together they need an approval of %s", trial, together.unapproved)
+
+	// A listed exception may need a second approval, but that must end the block.
+	if len(together.unapproved) > 0 {
+		again := c.check(history[0], c.approve(history[0], merged))
+		assert.True(c.t, again.passes(), "%s: after a second approval, the commits are blocked by %s", trial, again.errors)
+	}
 }

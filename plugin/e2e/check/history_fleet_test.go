@@ -72,6 +72,9 @@ func (f fleet) machines() map[string]poolMachines {
 	return byName
 }
 
+// isLargeScaleDown reports whether a pool loses more than half of its machines, and more than five.
+func isLargeScaleDown(from, to int) bool { return from-to > max(to, 5) }
+
 type expectedAnswer struct {
 	// mustBlock are the pools that lose machines. mayBlock adds the edited pools that have none.
 	mustBlock, mayBlock sets.Set[string]

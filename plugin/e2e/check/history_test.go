@@ -304,9 +304,12 @@ func (h *history) passesTogether(commits []pullRequest, pool string) bool {
 		}
 	}
 
-	// The approval of a scale-down names one size, so it does not cover a pool that has since grown back in part.
+	// The approval of a scale-down names one size. After 9, 0 and 2 replicas, nobody has approved the step from 9 to 2.
 	sizeIn := func(commit pullRequest) int { return commit.fleet.machines()[pool].count }
-	last := sizeIn(commits[len(commits)-1])
-	grewBackInPart := last < sizeIn(commits[0]) && slices.ContainsFunc(commits, func(c pullRequest) bool { return sizeIn(c) < last })
-	return promised && !grewBackInPart
+	first, last := sizeIn(commits[0]), sizeIn(commits[len(commits)-1])
+	grewBack := slices.ContainsFunc(commits, func(c pullRequest) bool { return sizeIn(c) < last })
+	if grewBack && isLargeScaleDown(first, last) {
+		return false
+	}
+	return promised
 }
