@@ -75,6 +75,11 @@ func (p Placeholder) leavesFieldUnknown() bool {
 	return p.Use == Unsubstituted || p.Use == FieldDropped
 }
 
+// HasUnsetSize reports whether a replicas field was dropped because it has a variable without a value.
+func (o *Object) HasUnsetSize() bool {
+	return slices.ContainsFunc(o.Placeholders, func(p Placeholder) bool { return p.Use == FieldDropped })
+}
+
 // WhyIncomparable returns a note if variables without a value prevent comparing two versions of an
 // object. Either object may be nil.
 //

@@ -91,7 +91,8 @@ func (c *Change) selectedUnits() (head, base []*render.Unit) {
 // unreadable or defined in several ways. They cannot see that in two lists of objects.
 func (c *Change) plainHeadNeedsOutcomes() bool {
 	repeatsName := c.BaseIsPlain() && len(furtherManifests(c.head.Plain))+len(furtherManifests(c.base.Plain)) > 0
-	return c.Prune || c.ChangedOnly || repeatsName || hasMalformedOrEncrypted(c.head.Plain)
+	comparesUnsetSize := c.BaseIsPlain() && !c.Live && slices.ContainsFunc(c.head.Plain.All(), (*model.Object).HasUnsetSize)
+	return c.Prune || c.ChangedOnly || repeatsName || comparesUnsetSize || hasMalformedOrEncrypted(c.head.Plain)
 }
 
 // furtherManifests lists the definitions that differ from the one that a snapshot has kept. The older states of a

@@ -46,8 +46,8 @@ func (p *pool) dropsAllOf(fields []string) bool {
 }
 
 func hasSize(o *model.Object, fields []string) bool {
-	if slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped }) {
-		return true // it may be a variable without a value
+	if o.HasUnsetSize() {
+		return true
 	}
 	return slices.ContainsFunc(fields, func(field string) bool { return o.Get("spec", field).Exists() })
 }

@@ -73,7 +73,7 @@ type Outcome struct {
 	Condition *Condition
 	// HiddenReplicaFields are the replicas fields that may change to a number that cannot be read.
 	HiddenReplicaFields []string
-	// UnsetSizes are the variables without a value that the change puts into some of those fields.
+	// UnsetSizes are the variables without a value that the change puts into some of those fields, and that --set can supply.
 	UnsetSizes []model.Placeholder
 
 	// WhyDeletedIfRefused, if set, says why the object is deleted if the API server refuses its update, as

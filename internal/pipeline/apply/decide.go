@@ -149,9 +149,7 @@ func (options Options) keepOldValues(o *Outcome) {
 		// A field that cannot be read, such as an encrypted one, has a placeholder, which must not pass for an edit.
 		againstCluster := options.Live || len(o.RenderedInBase) == 0
 		o.compareOpaqueFields(againstCluster)
-		if !againstCluster {
-			o.compareUnsetSizes()
-		}
+		o.compareUnsetSizes()
 	}
 }
 

@@ -1,8 +1,6 @@
 package compare
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -34,7 +32,7 @@ func DesiredMachines(o, old *model.Object) *int {
 	switch {
 	case hasReplicas:
 		return &replicas
-	case autoscaled, mayHideReplicas(o):
+	case autoscaled, o.HasUnsetSize():
 		return nil
 	}
 
@@ -44,11 +42,6 @@ func DesiredMachines(o, old *model.Object) *int {
 // hasMachines reports whether a pool has Machines. Hosted and managed control planes have none.
 func hasMachines(o *model.Object) bool {
 	return o.Group() == wellknown.ClusterAPIGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
-}
-
-// mayHideReplicas reports whether a field of o was dropped because it held an unresolved variable.
-func mayHideReplicas(o *model.Object) bool {
-	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.FieldDropped })
 }
 
 // ExceededLimits returns the limits of a MachinePool's infrastructure that exclude its replicas before and after the
@@ -79,7 +72,7 @@ func (p Pool) exceededLimit(store *objectStore, definition *model.Object, machin
 	if replicas := poolspec.Number(scaling.Declared.Replicas); replicas != nil {
 		return scaling.ExceededLimit(*replicas)
 	}
-	if p.IsCreated() && !scaling.Declared.Replicas.Exists() && !scaling.Autoscaled() && !mayHideReplicas(definition) {
+	if p.IsCreated() && !scaling.Declared.Replicas.Exists() && !scaling.Autoscaled() && !definition.HasUnsetSize() {
 		return scaling.ExceededLimit(1) // That is the webhook's default.
 	}
 	return poolspec.ExceededLimit{}

@@ -33,12 +33,7 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 	}
 
 	if variables := m.droppedUnsetSize(p); len(variables) > 0 {
-		p.Machines = nil
-		p.setOutcome(p.currentOutcome().inDoubt(model.NotEvaluated{
-			ID:      "opaque-value",
-			Because: "replicas of " + p.title() + " is removed and its old value is a variable, so falling back to the default size can delete machines",
-			How:     "keep replicas, or " + model.SetVariablesAdvice(variables),
-		}))
+		p.applyDroppedUnsetSize(variables)
 		return
 	}
 

@@ -24,7 +24,7 @@ const ScaleDownID = "rollout/scale-down"
 var scaleDown = model.Meta{
 	ID: ScaleDownID, Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
-	Why: "An ordinary scale-down passes the gate. This rule warns about five risky cases, in which the gate counts the machines as deleted, unless you set `gateScaleDown: false`. A pool with zero replicas runs no pods. " +
+	Why: "An ordinary scale-down passes the gate. This rule warns about the risky cases, in which the gate counts the machines as deleted, unless you set `gateScaleDown: false`. A pool with zero replicas runs no pods, and a new size that cannot be read may be zero. " +
 		"If a pool loses more than half of its machines, and more than five, the new size may be a typing error. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size can shrink the pool at once, and counts if the pool may lose that many machines, or all. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
 		"Only a cluster shows the size of an autoscaled pool, so between git revisions the old maximum stands for it, and a higher `replicas` below the maximum counts too. " +
