@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -32,7 +33,9 @@ func readChange(c casetest.Case, args []string) (trial, bool) {
 	isSnapshot := slices.ContainsFunc(held, func(o *object) bool {
 		return o.GetAnnotations()["rollout-pin.dev/snapshot-format"] != "" || o.GetLabels()["rollout-pin.dev/desired"] != ""
 	})
-	return trial{held: held, input: input, flags: flags}, baseErr == nil && inputErr == nil && len(input) > 0 && !isSnapshot
+	// No API server stores a variable in place of a number.
+	isTemplate := slices.ContainsFunc(held, func(o *object) bool { return model.ContainsVariable(text(o, "spec", "replicas")) })
+	return trial{held: held, input: input, flags: flags}, baseErr == nil && inputErr == nil && len(input) > 0 && !isSnapshot && !isTemplate
 }
 
 // gateRoles are the files below gitops with the roles of the gate.
