@@ -22,7 +22,7 @@ import (
 func (o *Outcome) compareUnsetSizes() {
 	old, head := o.Old[0], o.RenderedInHead[0]
 	// A cluster or a dump has a number in place of every variable, edited or not.
-	if old.Provenance() != model.Manifest || !kinds.OwnsMachines(o.GroupKind) {
+	if !kinds.OwnsMachines(o.GroupKind) || old.Provenance() != model.Manifest {
 		return
 	}
 

@@ -135,7 +135,7 @@ func (p *pool) oldReplicasParent() model.Value {
 	case p.isWorkerEntry():
 		return workerEntries(p.old)[p.key]
 	}
-	return p.old.Get("spec", "topology", "controlPlane")
+	return controlPlaneEntry(p.old)
 }
 
 // newReplicasParent returns that map after the change.
@@ -144,7 +144,7 @@ func (p *pool) newReplicasParent() model.Value {
 	case p.topology == nil:
 		return p.new.Get("spec")
 	case p.isControlPlaneEntry():
-		return p.new.Get("spec", "topology", "controlPlane")
+		return controlPlaneEntry(p.new)
 	}
 	return p.entry
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -78,7 +77,7 @@ func withoutUnresolvedNames(desired, base *model.Snapshot) (*model.Snapshot, mis
 		}
 		p := o.Placeholders[i]
 		because := p.String() + " is used in " + p.Field + " but has no value, so the object cannot be found in the base"
-		how := shell.Command("give --set %s=VALUE", p.Name) + ", or pass a file of values with --set-from FILE"
+		how := model.SetVariablesAdvice([]model.Placeholder{p})
 		missing.notes = append(missing.notes, model.NotEvaluated{ID: "placeholder", Object: o.Ref(), Because: because, How: how})
 		missing.blocking = append(missing.blocking, model.Problem{Position: p.Position, Message: because, How: how})
 		return true
