@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // awaitedOperatorStep returns what the operator must still do to start or finish a rollout, as the
@@ -21,7 +20,7 @@ func (p *Pool) awaitedOperatorStep() *health.Fault {
 
 	fault := &health.Fault{Step: health.RecordCompletion}
 	fault.Condition.Message = "the HyperShift operator has not recorded that the rollout of " + p.WorkloadName() + " is complete"
-	if conditions.AnyKubeletDiffers(p.Workload.Object) { // a known incompatibility: see kubeletMismatchReason
+	if p.KubeletsCountAsOutdated() { // a known incompatibility: see kubeletMismatchReason
 		fault.Condition.Message += ": " + kubeletMismatchReason
 		fault.Limit = health.CompletionLimit
 		fault.Remedy = "the machines are up to date, so do not replace them; use a release of the HyperShift operator that works with the hosted cluster's release of Cluster API"
@@ -47,7 +46,7 @@ func completionFaults(p *Pool) []health.Fault {
 
 	message := "the rollout of " + p.WorkloadName() + " is complete, but the NodePool's " + strings.Join(describeOutdatedCompletionRecords(p), " and ") +
 		". The HyperShift operator normally records the completion at its next reconcile"
-	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+	if p.KubeletsCountAsOutdated() {
 		message += ", but a known bug can prevent that: " + kubeletMismatchReason
 	}
 

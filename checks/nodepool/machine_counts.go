@@ -102,10 +102,10 @@ func (p *Pool) upToDateMachines(total *int) *int {
 		owner, _ := ownerName(m.Object, "MachineSet")
 		return owner == current[0].Object.Name
 	})
-	outdated := lists.Filter(machines, func(m *Machine) bool {
-		c := conditions.Of(m.Object).Get("UpToDate")
-		return c.False() && !conditions.AnyKubeletDiffers(p.Workload.Object) // See readRollout.
-	})
+	var outdated []*Machine
+	if !p.KubeletsCountAsOutdated() { // See readRollout.
+		outdated = lists.Filter(machines, func(m *Machine) bool { return conditions.Of(m.Object).Get("UpToDate").False() })
+	}
 
 	inSet := max(len(machines), *cmp.Or(current[0].Counters.Total, new(0)))
 	atMost := max(0, *total-p.machinesOutside(current[0]))

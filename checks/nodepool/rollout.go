@@ -3,7 +3,9 @@ package nodepool
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // readRollout returns the progress of the pool's workload (its MachineDeployment, or the MachineSet of
@@ -16,7 +18,7 @@ func readRollout(p *Pool) Rollout {
 	c := p.Workload.Counters
 	// Since v1.14, Cluster API counts a Machine as outdated if its kubelet has another version than its spec.
 	// HyperShift puts the OpenShift version there, so the counter stays 0, and we must count for ourselves.
-	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+	if p.KubeletsCountAsOutdated() {
 		c.Updated = p.countUpdatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}
@@ -35,6 +37,13 @@ func readRollout(p *Pool) Rollout {
 
 	r.Active = isRolloutActive(p, r)
 	return r
+}
+
+// KubeletsCountAsOutdated reports whether Cluster API calls Machines of the pool's workload outdated only because
+// their kubelets do not have the version of OpenShift. The pool must have a workload.
+func (p *Pool) KubeletsCountAsOutdated() bool {
+	machines := lists.Map(p.Machines, func(m *Machine) *model.Object { return m.Object })
+	return kubelet.ObjectionsToPool(p.Workload.Object, machines).ConcernKubelet()
 }
 
 // countUpdatedByTemplate counts the machines that were created from the workload's template.

@@ -40,7 +40,7 @@ func (p *Pool) mayBeRollingBack(running []string) bool {
 // only to a kubelet that has the requested version.
 func Current(machine *model.Object) conditions.Condition {
 	c := conditions.Of(machine).Get("UpToDate")
-	if kubelet.IsFalseMismatch(c) {
+	if c.False() && kubelet.ObjectionsToMachine(machine).OnlySpelling() {
 		c.Status = "True"
 	}
 	return c
@@ -49,7 +49,10 @@ func Current(machine *model.Object) conditions.Condition {
 // reportsFalseMismatch reports whether such kubelets are the only reason why the pool's status counts
 // outdated machines.
 func (p *Pool) reportsFalseMismatch() bool {
-	return kubelet.IsFalseMismatch(conditions.Of(p.Object).Get("MachinesUpToDate", "RollingOut"))
+	if p.objections == nil {
+		p.objections = new(kubelet.ObjectionsToPool(p.Object, p.machines))
+	}
+	return p.objections.OnlySpelling()
 }
 
 func (p *Pool) servesWithoutNodes() bool {

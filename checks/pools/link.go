@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with the objects that belong to it.
@@ -25,6 +26,8 @@ type Pool struct {
 	// comparison and health are filled in by Explain.
 	comparison comparison
 	health     *health.Report
+	// objections caches why Cluster API calls the machines outdated.
+	objections *kubelet.Objections
 	// pendingTopologyUpgrade is the version that the Cluster's topology has yet to write to the pool, or nil.
 	pendingTopologyUpgrade *Cause
 }

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"strconv"
 	"strings"
 	"time"
 
@@ -26,7 +25,7 @@ func (c Clock) Limit(limit time.Duration) time.Duration {
 
 // ProgressFingerprint changes when an object makes progress that leaves no timestamp: fewer pods are
 // left to drain, or a wait's reason, a host's state or a pool's counters change. It ignores failures
-// and messages, because a retry changes those too.
+// and other messages, because a retry changes those too.
 func ProgressFingerprint(o *model.Object) string {
 	parts := []string{o.Find("metadata", "generation").Text(), tree.HostState(o)}
 	for _, field := range tree.CounterFields {
@@ -37,7 +36,7 @@ func ProgressFingerprint(o *model.Object) string {
 		isWaiting := conditions.IsAbnormal(c) && !conditions.IsFailure(c)
 		isSummary := c.Role() == conditions.Summary || c.Role() == conditions.MachineSummary
 		if isWaiting && !isSummary {
-			parts = append(parts, c.Type, c.Reason, strconv.Itoa(c.PodsLeft()))
+			parts = append(parts, c.Type, c.Reason, c.DrainProgress())
 		}
 	}
 	return strings.Join(parts, ",")

@@ -146,6 +146,7 @@ func (in *Input) forTree(workload *WorkloadCluster) tree.Input {
 			Paused:              in.Paused,
 			InputHasAllMachines: in.AllMachines,
 			Converged:           in.Converged,
+			HasKnownChange:      len(in.Edits) > 0 || in.Owed != nil,
 			ConditionsWithRules: in.Ignore,
 			InPlaceUpdate:       in.inPlaceUpdate,
 		},

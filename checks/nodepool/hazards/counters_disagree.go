@@ -3,7 +3,6 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -36,7 +35,7 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !disagree {
 		return
 	}
-	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+	if p.KubeletsCountAsOutdated() {
 		return // a kubelet that reports another version than the spec makes upToDateReplicas wrong
 	}
 

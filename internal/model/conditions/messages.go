@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Cluster API and HyperShift put some facts only into messages. This file reads those formats.
-// Each phrase has a space, which the name of an object cannot have.
+// Each phrase has a space, which the name of an object cannot have. Releases reword their messages, so a
+// message that is not recognized must never make a pool Healthy, Degraded or Stuck.
 
 // UsefulMessage returns the message, or "" if it is only the "1 of 2 completed" of a v1beta1 summary.
 func UsefulMessage(c Condition) string {
@@ -29,7 +29,9 @@ func UsefulMessage(c Condition) string {
 func (c Condition) ScalingBlocked() bool {
 	switch c.Type {
 	case "ScalingUp", "ScalingDown":
-		return c.True() && strings.Contains(c.Message, "is blocked because:")
+		// Since v1.15, a MachineDeployment calls any slow deletion a block, even within the drain's timeout.
+		listsBlock := strings.Contains(c.Message, "\n* Blocked because ") && !c.DeletionOverdue()
+		return c.True() && (listsBlock || c.AwaitsMembers() || strings.Contains(c.Message, "is blocked because"))
 	case "MachinesCreated":
 		return c.False()
 	case "MachineSetReady":
@@ -71,7 +73,20 @@ func (c Condition) failsPreflight(check string) bool {
 }
 
 // AwaitsMembers reports whether a control plane does not scale because it waits for its members.
-func (c Condition) AwaitsMembers() bool { return strings.Contains(c.Message, "\n* waiting for ") }
+func (c Condition) AwaitsMembers() bool {
+	return strings.Contains(c.Message, "\n* waiting for ") || strings.Contains(c.Message, "\n* Waiting for ")
+}
+
+var plainScaleUp = regexp.MustCompile(`^Scaling up from \d+ to \d+ replicas?$`)
+
+// ScaleUpIsUnexplained reports whether a pool or MachineSet lacks Machines, and gives a reason that we do not recognize.
+func (c Condition) ScaleUpIsUnexplained() bool {
+	lacksMachines := c.Type == "ScalingUp" && c.True() || c.Reason == "PreflightCheckFailed"
+	if !lacksMachines || c.Message == "" || plainScaleUp.MatchString(c.Message) {
+		return false
+	}
+	return !strings.Contains(c.Message, `" preflight `) && !strings.Contains(c.Message, " not exist")
+}
 
 // LacksBootstrapTemplate reports whether the bootstrap template for a new Machine is missing or cannot be cloned.
 func (c Condition) LacksBootstrapTemplate() bool {
@@ -96,6 +111,15 @@ func (c Condition) PodsLeft() int {
 	return n
 }
 
+// DrainProgress returns a text that changes when a drain advances. If the message of a Machine's drain is not
+// recognized, any change of it may be progress.
+func (c Condition) DrainProgress() string {
+	if c.Reason == "DrainingNode" && c.PodsLeft() == 0 {
+		return c.Message
+	}
+	return strconv.Itoa(c.PodsLeft())
+}
+
 // DeletionOverdue reports whether the message says that a Machine has been deleting for over 15 minutes.
 func (c Condition) DeletionOverdue() bool {
 	return strings.Contains(c.Message, "in deletion since more than ") || strings.Contains(c.Message, "deletion in progress since more than ")
@@ -103,6 +127,13 @@ func (c Condition) DeletionOverdue() bool {
 
 // MessageQuotes reports whether the message of a summary condition has a line about the given condition type.
 func MessageQuotes(c Condition, typ string) bool { return strings.Contains(c.Message, "* "+typ+":") }
+
+var quotedCondition = regexp.MustCompile(`\* [\w.]+: `)
+
+// QuotesNoCondition reports whether a summary has a message, in which we recognize no line about another condition.
+func (c Condition) QuotesNoCondition() bool {
+	return c.Message != "" && !quotedCondition.MatchString(c.Message)
+}
 
 var awaitsNodeReasons = []string{
 	"WaitingForDataSecret", "WaitingForInfrastructure", "WaitingForNodeRef", "NodeProvisioning", "NodeDoesNotExist",
@@ -198,17 +229,6 @@ func (c Condition) OutdatedField() string {
 		return "spec.machineTemplate.spec.infrastructureRef"
 	}
 	return "spec"
-}
-
-// KubeletDiffers reports whether Machines count as outdated because their kubelet has another
-// version than their spec. Cluster API compares the two since v1.14.
-func (c Condition) KubeletDiffers() bool {
-	return strings.Contains(c.Message, "* Node.status.nodeInfo.kubeletVersion ")
-}
-
-// AnyKubeletDiffers reports whether KubeletDiffers is true for any condition of the object.
-func AnyKubeletDiffers(owner *model.Object) bool {
-	return slices.ContainsFunc(Of(owner), Condition.KubeletDiffers)
 }
 
 // HookBlocks reports whether a lifecycle hook blocks a topology. Newer releases say so only in the message.

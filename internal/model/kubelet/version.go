@@ -3,11 +3,10 @@
 package kubelet
 
 import (
-	"regexp"
+	"cmp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -48,33 +47,6 @@ func Compare(running, requested string) Skew {
 
 // OfMachine returns the version of a Machine's kubelet, and compares it with the Machine's spec.
 func OfMachine(machine *model.Object) (running string, skew Skew) {
-	running = machine.Find("status", "nodeInfo", "kubeletVersion").Text()
+	running = cmp.Or(machine.Find("status", "nodeInfo", "kubeletVersion").Text(), machine.Find("status", "version").Text())
 	return running, Compare(running, machine.Find("spec", "version").Text())
-}
-
-var (
-	mismatchLine = regexp.MustCompile(`^\* Node\.status\.nodeInfo\.kubeletVersion (\S+), (\S+) required$`)
-	headingLine  = regexp.MustCompile(`^(Rolling out \d+ not up-to-date replicas?|\* Machines? [^:]+:)$`)
-)
-
-// IsFalseMismatch reports whether a condition calls machines outdated for no other reason than a kubelet
-// that Compare accepts. Cluster API v1.14 compares the versions as text, so it reports this for ever:
-//
-//	Rolling out 2 not up-to-date replicas
-//	* Node.status.nodeInfo.kubeletVersion v1.35.3-eks-4f2a9c1, v1.35.3 required
-func IsFalseMismatch(c conditions.Condition) bool {
-	if !c.KubeletDiffers() || c.Role() != conditions.RolloutProgress {
-		return false
-	}
-	for line := range strings.Lines(c.Message) {
-		line = strings.TrimSpace(line)
-		if headingLine.MatchString(line) {
-			continue
-		}
-		versions := mismatchLine.FindStringSubmatch(line)
-		if versions == nil || Compare(versions[1], versions[2]) != AsRequested {
-			return false
-		}
-	}
-	return true
 }

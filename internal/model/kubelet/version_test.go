@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 func TestCompare(t *testing.T) {
@@ -23,24 +21,5 @@ func TestCompare(t *testing.T) {
 		"a newer patch":                 {"v1.33.10", "v1.33.5", Newer},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, Compare(test.running, test.requested)) })
-	}
-}
-
-func TestIsFalseMismatch(t *testing.T) {
-	const suffix = "* Node.status.nodeInfo.kubeletVersion v1.35.3-eks-1, v1.35.3 required"
-	for name, test := range map[string]struct {
-		message string
-		want    bool
-	}{
-		"a suffix":                   {suffix, true},
-		"a summary of Machines":      {"* Machines a, b, c, ... (2 more):\n  " + suffix, true},
-		"an old kubelet too":         {suffix + "\n* Node.status.nodeInfo.kubeletVersion v1.34.3-eks-1, v1.35.3 required", false},
-		"another difference too":     {suffix + "\n* AWSMachine is not up-to-date", false},
-		"Machines that are left out": {suffix + "\nAnd 2 Machines with other issues", false},
-		"no reason":                  {"Rolling out 2 not up-to-date replicas", false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, test.want, IsFalseMismatch(conditions.Condition{Type: "MachinesUpToDate", Status: "False", Message: test.message}))
-		})
 	}
 }

@@ -44,7 +44,7 @@ func decideHealth(analysis Analysis) Health {
 		return Deleting
 	case len(analysis.Holds) > 0:
 		return Suspended
-	case len(stepsWithUnknownStart(analysis)) > 0:
+	case len(stepsWithUnknownStart(analysis)) > 0, analysis.Tree.RolloutIsInDoubt:
 		return Unknown
 	case analysis.Steps.HasPendingWork:
 		return Progressing

@@ -24,6 +24,8 @@ const (
 	NoStatus = "NoStatus"
 	// StatusIncomplete is a status that is not enough for a health.
 	StatusIncomplete = "StatusIncomplete"
+	// UnrecognizedMessage is a pool that reports outdated machines, and says why only in words that we do not know.
+	UnrecognizedMessage = "UnrecognizedMessage"
 )
 
 // explainHold explains a wait by design, such as a pause. If the pool waits for another pool that fails,
@@ -71,6 +73,12 @@ func explainUnknown(analysis Analysis) Diagnosis {
 	switch undated := stepsWithUnknownStart(analysis); {
 	case len(undated) > 0:
 		link = undated[0].RootCause() // Without a start time, the step may be overdue or not.
+	case analysis.Tree.RolloutIsInDoubt:
+		reporter := analysis.Tree.ClusterAPIPool
+		c := reporter.Condition("MachinesUpToDate", "RollingOut")
+		link = chain.Link{Object: reporter.Object, Reason: UnrecognizedMessage, At: c.Value}
+		link.Message = "it reports outdated machines, which Cluster API also does if a kubelet's version only has a suffix, " +
+			"and the plugin does not recognise the reason given: " + chain.Sanitize(c.Summary())
 	case mayHaveIgnoredRollback:
 		link = newerKubelet
 	case analysis.Tree.HasStatus():

@@ -27,7 +27,7 @@ func blockedScaling(in *Input, o *tree.Object, c tree.Condition, earlier UnmetLi
 	if earlier.AnyOverdueOrBlocking(isSameObjectsCreationStep) {
 		return nil // already reported by the condition of the other API version
 	}
-	if c.AwaitsControlPlane() {
+	if c.AwaitsControlPlane() || mayAwaitControlPlane(in, c) {
 		return []observation{waitForStableControlPlane(in, o, c)}
 	}
 
@@ -41,6 +41,15 @@ func blockedScaling(in *Input, o *tree.Object, c tree.Condition, earlier UnmetLi
 		unmet.blockedBy = ByBootstrap
 	}
 	return []observation{{unmet: unmet, limit: after(limits.Blocked.Duration()), listedAtOnce: true}}
+}
+
+// mayAwaitControlPlane reports whether workers get no new Machine while their control plane is changing, and say
+// why in words that we do not know. Cluster API holds them back then, so that is no sign of a failure.
+func mayAwaitControlPlane(in *Input, c tree.Condition) bool {
+	if !c.ScaleUpIsUnexplained() || in.Tree.Pool.Kind != "MachineDeployment" || in.Tree.ControlPlane == nil {
+		return false
+	}
+	return in.AssessOther(in.Tree.ControlPlane.Object).State == OtherProgressing
 }
 
 // missingTemplate observes a rollout that cannot begin, because the pool names a template that does not exist.

@@ -42,7 +42,7 @@ func wrongKubelets(in *Input) []observation {
 			PoolEffect:  ProvesPendingWork,
 			SpecialCase: WrongKubelet,
 		}
-		if skew == kubelet.Newer && !m.Condition("UpToDate").KubeletDiffers() {
+		if skew == kubelet.Newer && !kubelet.ObjectionsToMachine(m.Object).WrongVersion {
 			// No controller objects to this kubelet, so it only delays the end of a rollback.
 			if mayBeRollingBack() {
 				found = append(found, observation{unmet: unmet, limit: noLimit})
@@ -71,7 +71,7 @@ func awaitsReplacementOrUpdate(in *Input, m *tree.Object) bool {
 	case m.Deleting, m.Condition("Updating").True():
 		return true
 	case upToDate.False():
-		return !upToDate.KubeletDiffers() // Cluster API names the kubelet only if nothing else differs.
+		return !kubelet.ObjectionsToMachine(m.Object).WrongVersion // Cluster API objects to the kubelet only if nothing else differs.
 	}
 	return in.Tree.IsRollingOut() && !m.UpToDate
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
@@ -166,7 +167,7 @@ func isReady(m *tree.Object) bool {
 // kubeletVersionMismatch finds a new machine that stays outdated, because its image has another kubelet.
 func kubeletVersionMismatch(in *Input) []chain.Link {
 	for _, m := range in.Tree.Machines {
-		if c := m.Condition("UpToDate"); c.KubeletDiffers() {
+		if c := m.Condition("UpToDate"); c.False() && kubelet.ObjectionsToMachine(m.Object).WrongVersion {
 			return []chain.Link{chain.ConditionLink(m.Object, c)}
 		}
 	}

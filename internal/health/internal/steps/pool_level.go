@@ -95,7 +95,7 @@ func blockingCondition(in *Input, o *tree.Object, c tree.Condition, earlier Unme
 	case c.Type == "MachineSetReady" && len(in.Tree.Sets) > 0:
 		return nil, false // a MachineDeployment's copy of what its MachineSet reports
 
-	case c.ScalingBlocked():
+	case c.ScalingBlocked(), mayAwaitControlPlane(in, c):
 		return blockedScaling(in, o, c, earlier), true
 	}
 	return nil, false

@@ -139,6 +139,6 @@ func observeProviderCondition(in *Input, unmet Unmet, earlier UnmetList) (observ
 		unmet.PoolEffect = BlocksNothing
 	}
 
-	limit, suggestsProblem := providerConditionLimit(c)
-	return observation{unmet: unmet, limit: after(limit), explain: withPoolCausesOrStalled}, suggestsProblem
+	limit, hasLimit := providerConditionLimit(c)
+	return observation{unmet: unmet, limit: after(limit), explain: withPoolCausesOrStalled}, hasLimit
 }

@@ -30,6 +30,9 @@ func stalledWork(in *Input, earlier UnmetList) []observation {
 	if earlier.anyExplainsPoolStatus() {
 		return nil // an earlier step has its own limit
 	}
+	if in.Tree.RolloutIsInDoubt {
+		return nil // there may be no work that could stall
+	}
 	if !in.Tree.NeverAvailable() { // It was once available.
 		since = timestamps.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -78,12 +79,19 @@ func readDatedConditions(in *Input) datedConditions {
 				// A failed validation has its own time limit.
 			case role == conditions.ProviderDefined && in.Tree.MachineJoinedSince(c.Changed):
 				// It keeps no machine from joining.
+			case role == conditions.ProviderDefined && o.Group() == wellknown.ClusterAPIGroup && !suggestsProblem(c):
+				// A later release of Cluster API may have added the type, and False may be its normal status.
 			default:
 				dated.showProblem = true
 			}
 		}
 	}
 	return dated
+}
+
+func suggestsProblem(c tree.Condition) bool {
+	_, hasLimit := providerConditionLimit(c)
+	return hasLimit
 }
 
 // runningWorkLimit returns how long a reported update may show no progress. A provider may say nothing

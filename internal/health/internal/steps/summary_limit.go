@@ -21,7 +21,7 @@ func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 	}
 
 	hasWork := hasPendingWork(in, earlier) // machines have to be created, replaced or removed
-	if hasWork {
+	if hasWork || mayAwaitUnseenMachine(in) {
 		// It is also progress if a condition of the pool, its infrastructure or a MachineSet became healthy.
 		unmet.Since = timestamps.Latest(unmet.Since, lastSuccess(in.Tree.PoolLevelObjects))
 	}
@@ -41,6 +41,11 @@ func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 		limit = summaryLimit(in, earlier)
 	}
 	return observation{unmet: unmet, limit: after(limit), explain: withPoolCausesOrStalled}
+}
+
+// mayAwaitUnseenMachine reports whether only a message in unknown words could tell a new Machine from a broken one.
+func mayAwaitUnseenMachine(in *Input) bool {
+	return !in.Tree.InputHasAllMachines && in.Tree.ClusterAPIPool.Condition("MachinesReady").QuotesNoCondition()
 }
 
 // awaitsFirstInstance reports whether a NodePool has no machine yet, and its provider says why the

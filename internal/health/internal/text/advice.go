@@ -209,7 +209,7 @@ func adviceForUnknown(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	case link.Reason == steps.NewerKubelet:
 		return []string{"if you have lowered the version, check why the provider does not apply it, for example because instance refresh is off or the image is fixed; " +
 			"otherwise set " + link.At.Path() + " to the version that the kubelets run, and check whether that edit rolls the pool"}
-	case link.Reason == cause.StatusIncomplete:
+	case link.Reason == cause.StatusIncomplete, link.Reason == cause.UnrecognizedMessage:
 		return []string{"add the pool's Machines to the input, or run explain against the cluster"}
 	case !diagnosis.Since.IsZero(): // the pool was created then, and has never got a status
 		return []string{checkController + logsOf(t, link.Object.Reference())}

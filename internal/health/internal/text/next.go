@@ -106,6 +106,8 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return ""
 	case diagnosis.Health == cause.Unknown && diagnosis.Chain[0].Reason == steps.NewerKubelet:
 		return "its kubelets to run the pool's version"
+	case diagnosis.Health == cause.Unknown && diagnosis.Chain[0].Reason == cause.UnrecognizedMessage:
+		return "Cluster API to report its machines as up to date"
 	case diagnosis.Health == cause.Unknown && diagnosis.Chain[0].Reason != steps.NodesMissing:
 		return "a controller to report its status"
 	case analysis.Tree.Deleting() && tree.KnownGreater(c.Total, new(0)):

@@ -51,6 +51,7 @@ func Build(in Input) *Tree {
 	t.AllNodesAreDown = t.allNodesAreDown()
 	t.WorkloadClusterIsUnreachable = t.workloadClusterIsUnreachable()
 	t.IsUpdatingInPlace = t.isUpdatingInPlace()
+	t.RolloutIsInDoubt = t.rolloutIsInDoubt()
 	return t
 }
 

@@ -37,17 +37,12 @@ func (o *Object) setConditions(all conditions.List) {
 
 // isFalseAlarm reports whether a condition stays abnormal even on a healthy pool.
 func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
-	// HyperShift gives Machines the version of OpenShift, which no kubelet has. Cluster API then calls
-	// them outdated for ever, in conditions such as UpToDate.
-	if in.Pool.Kind == "NodePool" && c.KubeletDiffers() {
-		return c.Role() == conditions.RolloutProgress
-	}
-
 	// With external etcd, a KubeadmControlPlane never writes this again once it is initialized.
 	if c.Type == "EtcdClusterHealthy" && c.Status == "Unknown" {
 		return hasExternalEtcd(o)
 	}
-	return kubelet.IsFalseMismatch(c)
+	callsOutdated := c.Type == "UpToDate" && c.False() || kubelet.IsOutdatedSummary(c)
+	return callsOutdated && in.onlySeemsOutdated(o)
 }
 
 // abnormalConditions returns the abnormal conditions, each type once. An object can have a type in both

@@ -49,6 +49,8 @@ type Facts struct {
 	InputHasAllMachines bool
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
+	// HasKnownChange is true if the caller has found an edit that has yet to reach the machines.
+	HasKnownChange bool
 	// ConditionsWithRules lists condition types of the pool that a rule for its kind reports, such as
 	// a NodePool's ValidReleaseImage. The general handling of conditions skips them.
 	ConditionsWithRules []string
@@ -128,6 +130,8 @@ type Tree struct {
 	WorkloadClusterIsUnreachable bool
 	// IsUpdatingInPlace is true while HyperShift or an extension of Cluster API updates machines in place.
 	IsUpdatingInPlace bool
+	// RolloutIsInDoubt is true if only a message in unknown words could tell whether the machines are outdated.
+	RolloutIsInDoubt bool
 
 	healthChecks   []*Object
 	objects        map[*model.Object]*Object
