@@ -29,10 +29,11 @@ var Releases = []Release{
 	{"v0.20.0", "e73701401c86bc1335b8139b5f2720d72fb26fd5"},
 	{"v0.21.0", "5372ac1c53be0d03c2ff3279a89edb289e24b524"},
 	{"v0.22.0", "9fcaeae49977fecb4f6b0fe9470c6702c81cedd1"},
+	{"v0.23.0", "2dc84686f165a52efa2b8e62b49e461268d60081"},
 }
 
 // Development is the version of every build after the last release.
-const Development = "v0.23.0-dev"
+const Development = "v0.24.0-dev"
 
 // CurrentVersion is the version that the linker set, the tag that `go install` recorded, or Development.
 func CurrentVersion() string {
