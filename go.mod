@@ -2,33 +2,34 @@ module github.com/rollout-pin/kubectl-rollout-pin
 
 go 1.27.0
 
+// A library that decides a verdict has the version of the controller that runs it, even if a newer one exists.
+// plugin/e2e/layout/libraries_test.go compares them.
 require (
-	dario.cat/mergo v1.0.2
-	github.com/Masterminds/semver/v3 v3.5.0
-	github.com/Masterminds/sprig/v3 v3.3.0
+	dario.cat/mergo v1.0.2 // as in Argo CD, whose generators we copy; helm-controller has v1.0.1
+	github.com/Masterminds/semver/v3 v3.5.0 // as in helm-controller
+	github.com/Masterminds/sprig/v3 v3.3.0 // as in helm-controller
 	github.com/agext/levenshtein v1.2.3
-	github.com/apparentlymart/go-textseg/v15 v15.0.0
 	github.com/blang/semver/v4 v4.0.0
-	github.com/bmatcuk/doublestar/v4 v4.10.9
+	github.com/bmatcuk/doublestar/v4 v4.10.0 // as in Argo CD
 	github.com/distribution/reference v0.7.0
-	github.com/dlclark/regexp2 v1.12.0
-	github.com/evanphx/json-patch/v5 v5.9.11
+	github.com/dlclark/regexp2/v2 v2.13.3
+	github.com/evanphx/json-patch/v5 v5.9.11 // as in Argo CD
 	github.com/fatih/color v1.19.0
-	github.com/fluxcd/pkg/apis/meta v1.41.0
-	github.com/fluxcd/pkg/chartutil v1.38.0
-	github.com/fluxcd/pkg/envsubst v1.10.0
-	github.com/fluxcd/pkg/sourceignore v0.25.0
+	github.com/fluxcd/pkg/apis/meta v1.38.0 // as in helm-controller
+	github.com/fluxcd/pkg/chartutil v1.35.0 // as in helm-controller: v1.38.0 merges values in another order
+	github.com/fluxcd/pkg/envsubst v1.9.0 // as in kustomize-controller
+	github.com/fluxcd/pkg/sourceignore v0.22.0 // as in kustomize-controller
 	github.com/go-logr/logr v1.4.4
 	github.com/go-openapi/jsonpointer v1.0.6
 	github.com/gobuffalo/flect v1.0.3
-	github.com/gobwas/glob v0.2.3 // as in Helm
+	github.com/gobwas/glob v0.2.3 // as in helm-controller; internal/util/argoglob also models the v1.0.0 of Argo CD
 	github.com/gofrs/flock v0.13.2
 	github.com/google/cel-go v0.29.2 // as in k8s.io/apiserver
-	github.com/gosimple/slug v1.15.0
+	github.com/gosimple/slug v1.15.0 // as in Argo CD
 	github.com/hashicorp/go-version v1.9.0
 	github.com/hashicorp/hcl/v2 v2.25.0
 	github.com/hashicorp/terraform-json v0.29.0
-	github.com/itchyny/gojq v0.12.22
+	github.com/itchyny/gojq v0.12.19 // as in Argo CD
 	github.com/jstemmer/go-junit-report/v2 v2.1.0
 	github.com/klauspost/compress v1.21.1
 	github.com/opencontainers/go-digest v1.0.0
@@ -38,23 +39,24 @@ require (
 	github.com/prometheus/client_golang v1.25.0
 	github.com/prometheus/common v0.75.0
 	github.com/rogpeppe/go-internal v1.16.0
-	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3
+	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3 // as in helm-controller
 	github.com/schollz/progressbar/v3 v3.19.1
 	github.com/spf13/cobra v1.10.2
 	github.com/spf13/pflag v1.1.0
 	github.com/stretchr/testify v1.12.1
-	github.com/valyala/fasttemplate v1.2.2
+	github.com/valyala/fasttemplate v1.2.2 // as in Argo CD
 	github.com/zclconf/go-cty v1.20.1
 	github.com/zeebo/blake3 v0.3.0
-	go.yaml.in/yaml/v2 v2.4.5
-	go.yaml.in/yaml/v3 v3.0.6
+	go.yaml.in/yaml/v2 v2.4.5 // newer than in kustomize-controller, because prometheus/common needs it; manifests decode alike
+	go.yaml.in/yaml/v3 v3.0.6 // newer than in kustomize-controller, and differs only in the tag of the text "<<"
+	golang.org/x/mod v0.44.0
 	golang.org/x/net v0.65.0
 	golang.org/x/sync v0.25.0
 	golang.org/x/sys v0.51.0
 	golang.org/x/term v0.49.0
 	golang.org/x/text v0.45.0
 	golang.org/x/tools v0.54.0
-	helm.sh/helm/v4 v4.3.3
+	helm.sh/helm/v4 v4.3.3 // as in helm-controller
 	k8s.io/api v0.37.4
 	k8s.io/apiextensions-apiserver v0.37.4
 	k8s.io/apimachinery v0.37.4
@@ -69,9 +71,9 @@ require (
 	sigs.k8s.io/cluster-api v1.14.2 // v1.15.1 needs its api module, which the module proxy refused (2027-01-08)
 	sigs.k8s.io/cluster-api/api v1.14.2
 	sigs.k8s.io/controller-runtime v0.25.3
-	sigs.k8s.io/kustomize/api v0.21.1 // as in Flux: v0.21.2 builds replacements in another way
-	sigs.k8s.io/kustomize/kyaml v0.21.2
-	sigs.k8s.io/yaml v1.6.0
+	sigs.k8s.io/kustomize/api v0.21.1 // as in kustomize-controller: v0.21.2 builds replacements in another way
+	sigs.k8s.io/kustomize/kyaml v0.21.2 // newer than in kustomize-controller, because Helm needs it
+	sigs.k8s.io/yaml v1.6.0 // as in kustomize-controller
 )
 
 require (
@@ -81,6 +83,7 @@ require (
 	github.com/Masterminds/goutils v1.1.1 // indirect
 	github.com/ProtonMail/go-crypto v1.4.1 // indirect
 	github.com/antlr4-go/antlr/v4 v4.13.1 // indirect
+	github.com/apparentlymart/go-textseg/v15 v15.0.0 // indirect
 	github.com/apparentlymart/go-textseg/v17 v17.0.1 // indirect
 	github.com/beorn7/perks v1.0.1 // indirect
 	github.com/cenkalti/backoff/v5 v5.0.3 // indirect
@@ -147,7 +150,7 @@ require (
 	github.com/prometheus/procfs v0.22.0 // indirect
 	github.com/rivo/uniseg v0.4.7 // indirect
 	github.com/shopspring/decimal v1.4.0 // indirect
-	github.com/spf13/cast v1.10.0 // indirect
+	github.com/spf13/cast v1.10.0 // indirect; newer than in helm-controller, because Cluster API needs it
 	github.com/tetratelabs/wabin v0.0.0-20230304001439-f6f874872834 // indirect
 	github.com/tetratelabs/wazero v1.12.0 // indirect
 	github.com/valyala/bytebufferpool v1.0.0 // indirect
@@ -173,7 +176,6 @@ require (
 	go.uber.org/zap v1.28.0 // indirect
 	golang.org/x/crypto v0.61.0 // indirect
 	golang.org/x/exp v0.0.0-20260410095643-746e56fc9e2f // indirect
-	golang.org/x/mod v0.44.0 // indirect
 	golang.org/x/oauth2 v0.38.0 // indirect
 	golang.org/x/time v0.16.0 // indirect
 	gomodules.xyz/jsonpatch/v2 v2.5.0 // indirect

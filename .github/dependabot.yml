@@ -5,8 +5,21 @@ updates:
   directory: /
   schedule: {interval: weekly}
   ignore:
-  # kustomize must stay at the version of Flux, so raise it by hand.
-  - dependency-name: sigs.k8s.io/kustomize/api
+  # These decide verdicts, so raise them by hand, together with the controller that go.mod names.
+  - dependency-name: dario.cat/mergo
+  - dependency-name: "github.com/Masterminds/*"
+  - dependency-name: "github.com/bmatcuk/doublestar/*"
+  - dependency-name: "github.com/evanphx/json-patch/*"
+  - dependency-name: "github.com/fluxcd/pkg/*"
+  - dependency-name: github.com/gobwas/glob
+  - dependency-name: github.com/gosimple/slug
+  - dependency-name: github.com/itchyny/gojq
+  - dependency-name: "github.com/santhosh-tekuri/jsonschema/*"
+  - dependency-name: github.com/valyala/fasttemplate
+  - dependency-name: "go.yaml.in/yaml/*"
+  - dependency-name: "helm.sh/helm/*"
+  - dependency-name: "sigs.k8s.io/kustomize/*"
+  - dependency-name: sigs.k8s.io/yaml
   groups:
     # These modules compile only with matching versions of each other.
     kubernetes:

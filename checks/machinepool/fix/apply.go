@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
-	"github.com/apparentlymart/go-textseg/v15/textseg"
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclwrite"
 
@@ -72,26 +72,28 @@ func offset(src []byte, line, column int) (int, bool) {
 		}
 		at += i + 1
 	}
-	for n := 1; n < column; n++ {
-		if at >= len(src) {
-			return 0, false
-		}
-		advance, _, err := textseg.ScanGraphemeClusters(src[at:], true)
-		if err != nil || advance == 0 {
-			return 0, false
-		}
-		at += advance
+	text := bytes.TrimRight(src[at:lineEnd(src, at)], "\r\n")
+	var runeStarts []int
+	for i := range string(text) + " " {
+		runeStarts = append(runeStarts, i)
 	}
-	return at, at <= len(src)
+	// A grapheme cluster may have several runes, and the column begins after the last.
+	beyond := sort.Search(len(runeStarts), func(i int) bool { return columnAfter(text[:runeStarts[i]]) > column })
+	inLine := runeStarts[max(0, beyond-1)]
+	return at + inLine, columnAfter(text[:inLine]) >= column
 }
 
 func position(src []byte, at int) hcl.Pos {
-	p := hcl.Pos{Line: bytes.Count(src[:at], []byte("\n")) + 1, Column: 1, Byte: at}
-	for rest := src[lineStart(src, at):at]; len(rest) > 0; p.Column++ {
-		n, _, _ := textseg.ScanGraphemeClusters(rest, true)
-		rest = rest[max(n, 1):]
+	return hcl.Pos{Line: bytes.Count(src[:at], []byte("\n")) + 1, Column: columnAfter(src[lineStart(src, at):at]), Byte: at}
+}
+
+// columnAfter asks HCL for the column that follows the beginning of a line, since its Unicode version decides.
+func columnAfter(text []byte) int {
+	whole := func(data []byte, _ bool) (int, []byte, error) { return len(data), data, nil }
+	if scanner := hcl.NewRangeScanner(text, "", whole); scanner.Scan() {
+		return scanner.Range().End.Column
 	}
-	return p
+	return 1
 }
 
 func lineStart(src []byte, at int) int { return bytes.LastIndexByte(src[:at], '\n') + 1 }

@@ -15,7 +15,7 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/dlclark/regexp2"
+	"github.com/dlclark/regexp2/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/dlclark/regexp2"
+	"github.com/dlclark/regexp2/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -95,7 +95,7 @@ func matchOperator(operator string, want, got any, where string) error {
 	switch operator {
 	case "$re":
 		text, isText := got.(string)
-		if ok, err := regexp2.MustCompile(want.(string), 0).MatchString(text); !isText || !ok || err != nil {
+		if ok, err := regexp2.MustCompile(want.(string)).MatchString(text); !isText || !ok || err != nil {
 			return fmt.Errorf("%s is %s, which does not match /%s/", where, show(got), want)
 		}
 	case "$in":
