@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // File is a rendered file that is not a manifest, such as a script or an Ignition config.
@@ -120,7 +120,7 @@ func mergeText(contents [][]byte) (text string, fullyCompared bool) {
 		if slices.ContainsFunc(contents, func(data []byte) bool { return !bytes.Equal(data, contents[0]) }) {
 			return differenceMark, false
 		}
-		return strconv.Quote(string(contents[0])), true
+		return unicode17.Quote(string(contents[0])), true
 	}
 
 	lines := splitLines(contents[0])

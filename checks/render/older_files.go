@@ -4,9 +4,9 @@ import (
 	"crypto/sha256"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // Pins up to v0.19.0 hashed most text files with a secret in another form, which splits lines only at spaces:
@@ -38,7 +38,7 @@ func olderFileEntry(entry Entry, shared sharedText) *Entry {
 // hasWordBeyond reports whether text has a run of letters and digits more often than other does.
 func hasWordBeyond(text, other string) bool {
 	withoutPunctuation := func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		if unicode17.IsLetterOrDigit(r) {
 			return r
 		}
 		return ' '

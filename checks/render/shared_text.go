@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // This file finds the text that the copies of a string share, where each copy comes from a render with other
@@ -35,7 +36,7 @@ var (
 )
 
 func (t sharedText) hasText() bool {
-	return strings.ContainsFunc(t.text, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
+	return strings.ContainsFunc(t.text, unicode17.IsLetterOrDigit)
 }
 
 func (t sharedText) digest() string {

@@ -2,8 +2,9 @@ package model
 
 import (
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // Canonical serializes the value so that equal values give equal text, whatever their YAML style and
@@ -50,11 +51,11 @@ func (v Value) appendFields(b []byte, skip func(string, Value) bool, except []st
 	return append(b, '}')
 }
 
-// appendQuoted is strconv.AppendQuote, and faster for text that needs no escapes.
+// appendQuoted is unicode17.Quote, and faster for text that needs no escapes.
 func appendQuoted(b []byte, text string) []byte {
 	for _, c := range []byte(text) {
 		if c < ' ' || c > '~' || c == '"' || c == '\\' {
-			return strconv.AppendQuote(b, text)
+			return append(b, unicode17.Quote(text)...)
 		}
 	}
 	return append(append(append(b, '"'), text...), '"')

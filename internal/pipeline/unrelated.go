@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -9,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // With --unrelated, a user claims that a remote chart or source has no pools, so the first comparison does
@@ -72,7 +72,7 @@ func contentWithoutDefaults(o *model.Object) string {
 		return hasDefault && v.Text() == text
 	}
 	spec := o.Find("spec").Canonical(isDefault)
-	return manifest.Hash(spec, manifest.Canonical(o.Find("spec", "values")), fmt.Sprintf("%q", manifest.DecodedData(o)))
+	return manifest.Hash(spec, manifest.Canonical(o.Find("spec", "values")), unicode17.Quote(manifest.DecodedData(o)))
 }
 
 // Downloading rebuilds a graph with the remote content of some units.

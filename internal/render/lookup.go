@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // Found is the result of looking up an object that a Flux or Argo CD object refers to: a ConfigMap or
@@ -121,7 +122,7 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 	r.addObjectToApproval(ref, o, unused, use)
 	specWithoutScheduling := manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)
 	digestsOfUnknownFields := o.Tokens()
-	return manifest.Hash(fmt.Sprintf("%q", data), specWithoutScheduling) + digestsOfUnknownFields
+	return manifest.Hash(unicode17.Quote(data), specWithoutScheduling) + digestsOfUnknownFields
 }
 
 // NoteSuspension records whether the spec of one of the unit's Flux sources suspends that source.

@@ -3,6 +3,8 @@ package tree
 import (
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // Path returns the dotted path from the root to node i, with list items as [i].
@@ -39,7 +41,7 @@ func Join(path, key string) string {
 
 func join(path *strings.Builder, key string) {
 	if strings.ContainsAny(key, ".[]/") {
-		path.WriteString("[" + strconv.Quote(key) + "]")
+		path.WriteString("[" + unicode17.Quote(key) + "]")
 		return
 	}
 	if path.Len() > 0 {

@@ -5,6 +5,8 @@ import (
 	"runtime"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // GenerateOpaque returns the Applications that a set may generate from data outside the input, such as
@@ -43,7 +45,7 @@ func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 				if len(apps) == maxApplications {
 					return nil, errTooMany
 				}
-				apps = append(apps, Application{JSON: data, Parameters: fmt.Sprintf("%q", flatten(generated.params)), Selectors: generated.selectors})
+				apps = append(apps, Application{JSON: data, Parameters: unicode17.Quote(flatten(generated.params)), Selectors: generated.selectors})
 			}
 		}
 	}

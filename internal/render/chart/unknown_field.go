@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // fieldClass says how to treat a field of a chart's output that depends on an unknown input. Take this
@@ -120,7 +121,7 @@ func fieldName(keys []string) string {
 		case err == nil, key == "-":
 			name.WriteString("[" + key + "]")
 		case key == "" || strings.ContainsAny(key, `.[]"`):
-			name.WriteString("[" + strconv.Quote(key) + "]")
+			name.WriteString("[" + unicode17.Quote(key) + "]")
 		default:
 			name.WriteString("." + key)
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // Chart is a loaded chart with its dependencies. It is safe for concurrent use.
@@ -73,7 +74,7 @@ func (c *Chart) Version() string { return c.root.Metadata.Version }
 func (c *Chart) Digest() string {
 	sum := sha256.New()
 	for _, f := range c.root.Raw {
-		fmt.Fprintf(sum, "%q %d %s", f.Name, len(f.Data), f.Data)
+		fmt.Fprintf(sum, "%s %d %s", unicode17.Quote(f.Name), len(f.Data), f.Data)
 	}
 	return hex.EncodeToString(sum.Sum(nil))
 }

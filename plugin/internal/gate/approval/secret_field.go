@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/unicode17"
 )
 
 // field is one scalar, or an empty map.
@@ -40,6 +41,9 @@ func (e *excerpt) scalarField(v model.Value) field {
 	f := field{value: text.rendered, redacted: text.redact(e.mask), beforeSubstitution: text.beforeSubstitution()}
 	if decoded, err := v.Plain(); err == nil {
 		f.value = fmt.Sprintf("%#v", decoded) // tells the number 1 from the string "1"
+		if text, isText := decoded.(string); isText {
+			f.value = unicode17.Quote(text)
+		}
 	}
 	if f.isSecret() && f.beforeSubstitution != "" {
 		// The name of a variable stays the same when its encrypted source is edited, but this digest does not.
