@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	yamlv3 "go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
@@ -63,7 +62,11 @@ func (d *dump) add(o unstructured.Unstructured) (valid bool) {
 		return d.addList(o, itemKind)
 	}
 
-	if hasEmptyStatus(o) {
+	isEmpty, err := hasEmptyStatus(o)
+	if err != nil {
+		return false
+	}
+	if isEmpty {
 		delete(o.Object, "status")
 	}
 	d.objects = append(d.objects, o)
@@ -96,12 +99,15 @@ func (d *dump) addList(o unstructured.Unstructured, kind string) (valid bool) {
 
 // hasEmptyStatus reports whether an object's status does not come from a cluster, but is only the zero
 // values that a manifest generator wrote. A chart must not take those for the real state.
-func hasEmptyStatus(o unstructured.Unstructured) bool {
-	var node yamlv3.Node
-	if o.Object["status"] == nil || node.Encode(map[string]any{"metadata": o.Object["metadata"], "status": o.Object["status"]}) != nil {
-		return false
+func hasEmptyStatus(o unstructured.Unstructured) (bool, error) {
+	if o.Object["status"] == nil {
+		return false, nil
 	}
-	return !model.NewObject(&node, model.Origin{}).IsExport()
+	node, err := model.NodeFromPlain(map[string]any{"metadata": o.Object["metadata"], "status": o.Object["status"]})
+	if err != nil {
+		return false, err
+	}
+	return !model.NewObject(node, model.Origin{}).IsExport(), nil
 }
 
 // answer finds an object, or the objects of a kind. Only a list shows that a name is absent.

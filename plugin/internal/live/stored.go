@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"go.yaml.in/yaml/v3"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -51,11 +50,11 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, t
 			return Stored{}, fmt.Errorf("read %s %s: %w", o.Kind, o.Name, failures[i])
 		}
 		for _, item := range found[i] {
-			var root yaml.Node
-			if err := root.Encode(item.Object); err != nil {
+			root, err := model.NodeFromPlain(item.Object)
+			if err != nil {
 				return Stored{}, fmt.Errorf("read %s %s: %w", o.Kind, o.Name, err)
 			}
-			stored := model.NewObject(&root, model.Origin{})
+			stored := model.NewObject(root, model.Origin{})
 			stored.Namespace = o.Namespace // a cluster-scoped manifest may have been given a default namespace
 			out.Objects = append(out.Objects, stored)
 		}

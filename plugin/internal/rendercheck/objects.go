@@ -122,15 +122,15 @@ func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 // withContent returns a copy of o with other content. It keeps the render version, whichever manager
 // wrote it.
 func withContent(o *model.Object, content any) (*model.Object, error) {
-	var root yaml.Node
-	if err := root.Encode(content); err != nil {
+	root, err := model.NodeFromPlain(content)
+	if err != nil {
 		return nil, fmt.Errorf("compare %s %s: %w", o.Kind, o.Name, err)
 	}
 	if version, ok := o.Annotation(render.DefaultVersionKey); ok {
-		manifest.SetAt(&root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.StringNode(version))
+		manifest.SetAt(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.StringNode(version))
 	}
 	out := *o
-	out.Value = model.NewValue(&root)
+	out.Value = model.NewValue(root)
 	return &out, nil
 }
 

@@ -234,8 +234,11 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 	if _, isClusterAPIKind := rolloutLogicOf(p.Kind); !isClusterAPIKind || !t.before.hasClass() || !t.after.hasClass() {
 		return result
 	}
-	old, changed, differ := differingKubeadmConfigs(before, after)
-	if !differ {
+	old, changed, err := differingKubeadmConfigs(before, after)
+	if err != nil {
+		return result.inDoubt(unconvertedNote(p, err))
+	}
+	if changed == nil || before.Object == nil {
 		return result
 	}
 	related := slices.Concat([]*model.Object{t.old, t.new}, t.before.blueprint.classAndTemplates, t.after.blueprint.classAndTemplates)
@@ -246,7 +249,8 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 
 	causes := lists.FilterMap(t.revertEachEdit(), func(reverted revertedEdit) (Cause, bool) {
 		generated, exists := reverted.state.generatedPool(p.key)
-		withoutEdit, _, differs := differingKubeadmConfigs(generated, after)
+		withoutEdit, _, _ := differingKubeadmConfigs(generated, after) // A failure loses only this cause.
+		differs := withoutEdit != nil && generated.Object != nil
 		return reverted.cause, exists && differs && len(editedFields(edits.fields, withoutEdit, changed)) > 0
 	})
 	if len(causes) == 0 {
@@ -256,16 +260,17 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 }
 
 // differingKubeadmConfigs returns the objects with the bootstrap configuration of two generated states of a
-// pool, unless they are equal or cannot be read.
-func differingKubeadmConfigs(before, after engine.Made) (old, changed *model.Object, differ bool) {
-	if before.Object == nil {
-		return nil, nil, false
-	}
+// pool. Both are nil if they are equal.
+func differingKubeadmConfigs(before, after engine.Made) (old, changed *model.Object, err error) {
 	oldConfig, newConfig := kubeadmConfigOf(before), kubeadmConfigOf(after)
 	if reflect.DeepEqual(oldConfig["spec"], newConfig["spec"]) {
-		return nil, nil, false
+		return nil, nil, nil
 	}
-	old, oldErr := withContent(&model.Object{}, oldConfig)
-	changed, newErr := withContent(&model.Object{}, newConfig)
-	return old, changed, oldErr == nil && newErr == nil
+	if old, err = withContent(&model.Object{}, oldConfig); err != nil {
+		return nil, nil, err
+	}
+	if changed, err = withContent(&model.Object{}, newConfig); err != nil {
+		return nil, nil, err
+	}
+	return old, changed, nil
 }

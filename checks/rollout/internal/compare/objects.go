@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"fmt"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -58,7 +56,7 @@ func isIdentical(a, b *model.Object) bool {
 }
 
 // InVersionOf converts old to the API version of changed, so that moved fields do not look like edits.
-// It returns old if conversion fails.
+// It returns old if conversion fails, so that every moved field counts as edited.
 func InVersionOf(old, changed *model.Object) *model.Object {
 	if old.Version() == changed.Version() {
 		return old
@@ -80,13 +78,21 @@ func InVersionOf(old, changed *model.Object) *model.Object {
 }
 
 func withContent(o *model.Object, data engine.Object) (*model.Object, error) {
-	var node yaml.Node
-	if err := node.Encode(data); err != nil {
+	node, err := model.NodeFromPlain(data)
+	if err != nil {
 		return nil, err
 	}
-	out := model.NewObject(&node, o.Origin)
+	out := model.NewObject(node, o.Origin)
 	out.Namespace = o.Namespace
 	return out, nil
+}
+
+// unconvertedNote says that the bootstrap configuration which a ClusterClass generates could not be compared.
+func unconvertedNote(p *pool, err error) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: "provider", Because: "the generated bootstrap configuration of " + p.title() + " changes, and cannot be compared: " + err.Error(),
+		How: "correct that value in the ClusterClass, its templates or the Cluster's variables",
+	}
 }
 
 func specOf(o engine.Object) engine.Object {

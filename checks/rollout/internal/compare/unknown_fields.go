@@ -42,12 +42,6 @@ func unknownFieldsOf(o *model.Object, types FieldNames) unknownFieldValues {
 	return u
 }
 
-func (u unknownFieldValues) addGenerated(content engine.Object) {
-	if o, err := withContent(&model.Object{}, content); err == nil {
-		maps.Copy(u, unknownFieldsOf(o, FieldNames{}))
-	}
-}
-
 // changeNote returns a note for the first field that differs from old.
 func (u unknownFieldValues) changeNote(old unknownFieldValues) (model.NotEvaluated, bool) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(u)), maps.Keys(old))
@@ -86,9 +80,13 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 	old := t.unknownFieldsOfPool(&t.before, p.key, before)
 	changed := t.unknownFieldsOfPool(&t.after, p.key, after)
 	// Patches can write unknown fields, too.
-	if oldConfig, newConfig := kubeadmConfigOf(before), kubeadmConfigOf(after); !reflect.DeepEqual(oldConfig["spec"], newConfig["spec"]) {
-		old.addGenerated(oldConfig)
-		changed.addGenerated(newConfig)
+	oldConfig, newConfig, err := differingKubeadmConfigs(before, after)
+	if err != nil {
+		return unconvertedNote(p, err), true
+	}
+	if newConfig != nil {
+		maps.Copy(old, unknownFieldsOf(oldConfig, FieldNames{}))
+		maps.Copy(changed, unknownFieldsOf(newConfig, FieldNames{}))
 	}
 	return changed.changeNote(old)
 }

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -26,11 +24,11 @@ type WorkloadCluster struct {
 func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 	w := &WorkloadCluster{Cluster: c}
 	for _, n := range c.Nodes {
-		var document yaml.Node
-		if err := document.Encode(nodeFields(n)); err != nil {
+		document, err := model.NodeFromPlain(nodeFields(n))
+		if err != nil {
 			return nil, fmt.Errorf("reading Node %s: %w", n.Name, err)
 		}
-		w.nodes = append(w.nodes, model.NewObject(&document, model.Origin{}))
+		w.nodes = append(w.nodes, model.NewObject(document, model.Origin{}))
 	}
 	return w, nil
 }

@@ -93,7 +93,7 @@ func TestFieldsThatCount(t *testing.T) {
 	} {
 		o := &apply.Outcome{Entry: &target.Entry{Reference: c.new.Reference()}, Action: apply.Update, Old: []*model.Object{c.old}, Desired: []*model.Object{c.new}}
 		var got []string
-		if e := newEdit(o, crd.NewCatalog(nil)); e != nil {
+		if e, _ := newEdit(o, crd.NewCatalog(nil)); e != nil {
 			for _, f := range e.fields {
 				got = append(got, f.path.String())
 			}

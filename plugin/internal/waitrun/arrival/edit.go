@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
@@ -32,34 +30,33 @@ type edit struct {
 }
 
 // newEdit compares an object's manifest before the commit (Old) with that after it (Desired). It returns nil
-// if the cluster could show none of the differences.
-func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
+// if the cluster could show none of the differences. isKnown is false if a manifest cannot be converted.
+func newEdit(o *apply.Outcome, schemas *crd.Catalog) (e *edit, isKnown bool) {
 	if o == nil || !o.Changes() || len(o.Desired) == 0 {
-		return nil
+		return nil, true
 	}
 	if !kinds.DescribesMachines(o.GroupKind) && o.GroupKind != manifest.ConfigMap {
-		return nil // Secrets are never read
+		return nil, true // Secrets are never read
 	}
-	e := &edit{ref: o.Reference, version: o.Desired[0].Version(), created: len(o.Old) == 0}
-	e.fields = comparableFields(o, schemas)
+	e = &edit{ref: o.Reference, version: o.Desired[0].Version(), created: len(o.Old) == 0}
+	e.fields, isKnown = comparableFields(o, schemas)
 	if len(e.fields) == 0 && !e.created {
-		return nil
+		return nil, isKnown
 	}
-	return e
+	return e, isKnown
 }
 
 // comparableFields returns the changed fields whose new value is known, and stays once it is applied.
-func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
+func comparableFields(o *apply.Outcome, schemas *crd.Catalog) (fields []field, converted bool) {
 	old := &model.Object{}
 	if len(o.Old) > 0 {
 		old = normalized(o.Old[0], schemas)
 	}
 	changed := normalized(o.Desired[0], schemas)
 	if old == nil || changed == nil {
-		return nil
+		return nil, false
 	}
 
-	var fields []field
 	toolIgnoresReplicas := o.IgnoresSize() // as with Argo CD's ignoreDifferences
 	for _, f := range changedFields(old, changed) {
 		newUnreadable := isUnreadableValue(o.RenderedInHead, o.Desired[0], f.new)
@@ -72,7 +69,7 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 		f.oldUnreadable = f.old.Exists() && isUnreadableValue(o.RenderedInBase, o.Old[0], f.old)
 		fields = append(fields, f)
 	}
-	return fields
+	return fields, true
 }
 
 // hasNewValuesIn reports whether a manifest gives every changed field its new value.
@@ -130,11 +127,11 @@ func toV1Beta2(o *model.Object) *model.Object {
 		return nil
 	}
 	hub["apiVersion"], hub["kind"] = o.Group()+"/v1beta2", o.Kind
-	var node yaml.Node
-	if node.Encode(hub) != nil {
+	node, err := model.NodeFromPlain(hub)
+	if err != nil {
 		return nil
 	}
-	return model.NewObject(&node, o.Origin)
+	return model.NewObject(node, o.Origin)
 }
 
 // isUnreadableValue reports whether git does not show all of the value at v's path, as when a chart computes

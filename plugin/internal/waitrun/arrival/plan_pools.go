@@ -211,7 +211,10 @@ func (p *planner) editOf(o *apply.Outcome) *edit {
 		return e
 	}
 
-	e := newEdit(o, p.schemas)
+	e, isKnown := newEdit(o, p.schemas)
+	if !isKnown {
+		p.hasUnknownEffect[displayName(o.Reference)] = true
+	}
 	if e != nil {
 		e.refused = p.refused[e.ref]
 	}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -41,13 +39,13 @@ func (p objectPair) comparable() bool {
 // firstDifference returns the first field of the spec that a server-side apply would change: one with
 // another desired value, or one that the controller owns and no longer sets.
 func (p objectPair) firstDifference(rename *strings.Replacer) string {
-	var desired yaml.Node
-	if desired.Encode(p.desired["spec"]) != nil {
+	desired, err := model.NodeFromPlain(p.desired["spec"])
+	if err != nil {
 		return "spec"
 	}
 
 	rules := applyRules{owned: topologyManagedFields(p.live).Get("fieldsV1"), atomic: atomicRules{rename}}
-	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: model.NewValue(&desired)}
+	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: model.NewValue(desired)}
 	first, _ := diff.First(spec, rules)
 	return strings.Join(first.Path.Keys(), ".")
 }
