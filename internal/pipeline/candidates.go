@@ -73,7 +73,7 @@ func (c *Change) CandidateGaps() map[*target.Unit][]render.Gap {
 	for _, u := range target.DeliveredUnits(c.Units.Head) {
 		edits := c.candidateEdits(finder, u)
 		mayHavePools := func() bool {
-			return u.Content.Has(machineContent) || target.MayDeliverPools(u, target.ShapesMachines(u.Kinds()))
+			return u.Content.Has(machineContent) || target.MayDeliverPools(u, u.Kinds().ShapesMachines)
 		}
 		if len(edits) > 0 && mayHavePools() {
 			gaps[u] = []render.Gap{candidateGap(u, edits)}

@@ -15,7 +15,7 @@ import (
 type PoolNamespaces []render.NamespacePattern
 
 // PoolNamespaces lists the Namespaces whose deletion would delete pools.
-func (c *Change) PoolNamespaces(machineKinds []kinds.Link) PoolNamespaces {
+func (c *Change) PoolNamespaces(machineKinds kinds.Set) PoolNamespaces {
 	var found []render.NamespacePattern
 	objects := append(c.StoredObjects(), c.DesiredObjects()...)
 	for _, u := range target.DeliveredUnits(c.Units.HeadAndBase()) {

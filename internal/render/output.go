@@ -110,10 +110,8 @@ func blankVariablesOf(o *Object) (texts string) {
 // needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App or PackageInstall whose
 // name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
-	if gk.Group == "" || gk == manifest.KappApp || gk == manifest.PackageInstall { // The core kinds have no group.
-		return false
-	}
-	return kinds.RoleOf(gk) != kinds.NodeManager // such as Karpenter, whose objects are not evaluated
+	isCoreKind := gk.Group == ""
+	return !isCoreKind && gk != manifest.KappApp && gk != manifest.PackageInstall
 }
 
 // Merge adds what was rendered from a source. If that is another repository or commit, file names get its

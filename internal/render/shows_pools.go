@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -66,7 +65,7 @@ func (gap Gap) hidesPools() bool {
 	return found || gap.editsShowPools()
 }
 
-func (g *Graph) showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, g.Kinds) }
+func (g *Graph) showsPool(o *model.Object) bool { return g.Kinds.ShapesMachines(o) }
 
 // LeadsToPools is ShowsPools for a unit and all that it applies, such as the Applications of an app of apps.
 func (u *Unit) LeadsToPools() bool {

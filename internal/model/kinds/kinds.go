@@ -131,15 +131,6 @@ func MachineRelated(o *model.Object) bool {
 	return IsMachineAPIGroup(o.Group()) || RoleOf(o.GroupKind()) == Product || EmbedsMachineManifest(o)
 }
 
-// ShapesMachines reports whether an object defines what machines are made of. machineKinds are further
-// kinds that the user has declared to do so.
-func ShapesMachines(o *model.Object, machineKinds []Link) bool {
-	if RoleOf(o.GroupKind()) == Auxiliary {
-		return false
-	}
-	return MachineRelated(o) || AnyHasKind(machineKinds, o.GroupKind())
-}
-
 // MaySelectMachineKind reports whether a selector, such as a patch's target, may match a kind that
 // describes machines. The group or the kind may be empty.
 func MaySelectMachineKind(group, kind string) bool {

@@ -24,6 +24,17 @@ var ControlPlaneMachineSet = model.GroupKind{Group: "machine.openshift.io", Kind
 // OpenShiftMachineSet is a pool of workers of the OpenShift Machine API.
 var OpenShiftMachineSet = model.GroupKind{Group: ControlPlaneMachineSet.Group, Kind: "MachineSet"}
 
+// ClusterVersion upgrades an OpenShift cluster, which restarts every node.
+var ClusterVersion = model.GroupKind{Group: "config.openshift.io", Kind: "ClusterVersion"}
+
+// PerformanceProfile tunes OpenShift's nodes through a MachineConfig.
+var PerformanceProfile = model.GroupKind{Group: "performance.openshift.io", Kind: "PerformanceProfile"}
+
+// AzureAgentPool is a pool of Azure Service Operator. Cluster API's provider for Azure embeds it in its own objects.
+var AzureAgentPool = model.GroupKind{Group: "containerservice.azure.com", Kind: "ManagedClustersAgentPool"}
+
+var clusterCurator = model.GroupKind{Group: wellknown.OCMClusterGroup, Kind: "ClusterCurator"}
+
 var crossplanePools = []string{"NodeGroup", "NodePool", "KubernetesClusterNodePool"}
 
 var managers = []manager{
@@ -36,9 +47,16 @@ var managers = []manager{
 	{"Rancher", Product, "rke-machine-config.cattle.io", nil},
 	{"Tanzu", Product, "run.tanzu.vmware.com", []string{"TanzuKubernetesCluster"}},
 
-	{"Advanced Cluster Management", NodeManager, wellknown.OCMClusterGroup, []string{"ClusterCurator"}},
+	{"Advanced Cluster Management", NodeManager, clusterCurator.Group, []string{clusterCurator.Kind}},
+	{"AWS Controllers for Kubernetes", NodeManager, "eks.services.k8s.aws", []string{"Nodegroup"}},
+	{"Azure Service Operator", NodeManager, AzureAgentPool.Group, []string{AzureAgentPool.Kind}},
+	{"Config Connector", NodeManager, "container.cnrm.cloud.google.com", []string{"ContainerNodePool"}},
 	{"Crossplane", NodeManager, ".crossplane.io", crossplanePools},
 	{"Crossplane", NodeManager, ".upbound.io", crossplanePools},
+	{"Crossplane", NodeManager, "containerservice.azure.upbound.io", []string{"KubernetesCluster"}},
+	{"Crossplane", NodeManager, "containerservice.azure.m.upbound.io", []string{"KubernetesCluster"}},
+	{"Crossplane", NodeManager, "container.gcp.upbound.io", []string{"Cluster"}},
+	{"Crossplane", NodeManager, "container.gcp.m.upbound.io", []string{"Cluster"}},
 	{"Gardener", NodeManager, "core.gardener.cloud", []string{"Shoot"}},
 	{"Hive", NodeManager, wellknown.HiveGroup, []string{"ClusterDeployment", "ClusterPool", "MachinePool"}},
 	{"Karpenter", NodeManager, wellknown.KarpenterGroup, nil},
@@ -47,6 +65,9 @@ var managers = []manager{
 	{"Karpenter", NodeManager, "karpenter.azure.com", nil},
 	{"Karpenter", NodeManager, "karpenter." + wellknown.HyperShiftGroup, nil},
 	{"Karpenter", NodeManager, "eks.amazonaws.com", []string{"NodeClass"}},
+	{"kOps", NodeManager, "kops.k8s.io", []string{"InstanceGroup"}},
+	{"the Cluster Version Operator", NodeManager, ClusterVersion.Group, []string{ClusterVersion.Kind}},
+	{"the Node Tuning Operator", NodeManager, PerformanceProfile.Group, []string{PerformanceProfile.Kind}},
 	{"the Machine Config Operator", NodeManager, wellknown.MachineConfigGroup, nil},
 	{"the OpenShift Machine API", NodeManager, ControlPlaneMachineSet.Group, nil},
 }

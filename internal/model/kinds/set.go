@@ -51,6 +51,14 @@ func (s Set) Matters(gk model.GroupKind) bool {
 	return role != Unrelated && role != Auxiliary
 }
 
+// ShapesMachines reports whether an object defines what machines are made of; see MachineRelated.
+func (s Set) ShapesMachines(o *model.Object) bool {
+	if RoleOf(o.GroupKind()) == Auxiliary {
+		return false
+	}
+	return MachineRelated(o) || AnyHasKind(s, o.GroupKind())
+}
+
 // distinctiveKinds are NodeManager kinds whose names show their API group. Karpenter's NodePool and OpenShift's
 // MachineSet are not, and MayBeMachineKind covers them.
 var distinctiveKinds = []Link{
@@ -61,7 +69,9 @@ var distinctiveKinds = []Link{
 	{Group: wellknown.MachineConfigGroup, Kind: "MachineConfigPool"},
 	{Group: wellknown.MachineConfigGroup, Kind: "KubeletConfig"},
 	{Group: wellknown.MachineConfigGroup, Kind: "ContainerRuntimeConfig"},
-	{Group: wellknown.OCMClusterGroup, Kind: "ClusterCurator"},
+	{Group: clusterCurator.Group, Kind: clusterCurator.Kind},
+	{Group: ClusterVersion.Group, Kind: ClusterVersion.Kind},
+	{Group: PerformanceProfile.Group, Kind: PerformanceProfile.Kind},
 	{Group: ControlPlaneMachineSet.Group, Kind: ControlPlaneMachineSet.Kind},
 }
 

@@ -100,7 +100,7 @@ func fieldsOfPools(u *target.Unit, objects []*render.Object) map[model.Reference
 	all := map[model.Reference]map[string]string{}
 	for _, o := range objects {
 		definesPools := definesChildWithPools(u, o)
-		if !definesPools && !kinds.ShapesMachines(o.Object, nil) && !kinds.IsNodeConfig(o.Object) {
+		if !definesPools && !u.Kinds().ShapesMachines(o.Object) && !kinds.IsNodeConfig(o.Object) {
 			continue
 		}
 

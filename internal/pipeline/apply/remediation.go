@@ -36,7 +36,9 @@ func exposesPoolsToUninstall(u *target.Unit) bool {
 	if !uninstallsOnFailure(u) {
 		return false
 	}
-	deleted := lists.Filter(u.Objects, func(o *render.Object) bool { return mayTakeMachinesAlong(o) && !helmKeepsOnUninstall(o.Object) })
+	deleted := lists.Filter(u.Objects, func(o *render.Object) bool {
+		return mayTakeMachinesAlong(o, u.Kinds()) && !helmKeepsOnUninstall(o.Object)
+	})
 	if !uninstallsOnFailure(u.OtherSide) {
 		return u.LeadsToPools() && (len(deleted) > 0 || u.IsUnbuilt())
 	}
@@ -50,11 +52,11 @@ func exposesPoolsToUninstall(u *target.Unit) bool {
 
 // mayTakeMachinesAlong reports whether machines may be deleted with an object of a release that leads to pools.
 // Those that were made from a template or class outlive it.
-func mayTakeMachinesAlong(o *render.Object) bool {
-	if role := kinds.RoleOf(o.GroupKind()); role == kinds.Template || role == kinds.Class {
+func mayTakeMachinesAlong(o *render.Object, machineKinds kinds.Set) bool {
+	if role := machineKinds.RoleOf(o.GroupKind()); role == kinds.Template || role == kinds.Class {
 		return false
 	}
-	return kinds.ShapesMachines(o.Object, nil) || o.GroupKind() == manifest.Namespace || manifest.IsUnit(o.Object)
+	return machineKinds.ShapesMachines(o.Object) || o.GroupKind() == manifest.Namespace || manifest.IsUnit(o.Object)
 }
 
 // markUninstallRemediation handles HelmReleases with the remediation strategy uninstall. If a webhook

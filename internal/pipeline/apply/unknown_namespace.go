@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -54,5 +53,5 @@ func concernsMachines(o target.DeliveredObject) bool {
 			return child.Definition.Reference() == o.Reference() && child.LeadsToPools()
 		})
 	}
-	return kinds.ShapesMachines(o.Object.Object, nil) && !target.IsClusterctlTemplate(o.Unit, o.Object)
+	return o.Unit.Kinds().ShapesMachines(o.Object.Object) && !target.IsClusterctlTemplate(o.Unit, o.Object)
 }

@@ -32,7 +32,7 @@ const (
 // Settings are what the user has declared about kinds and add-ons.
 type Settings struct {
 	// MachineKinds are further kinds from which a controller creates machines.
-	MachineKinds []kinds.Link
+	MachineKinds kinds.Set
 	// Unrelated are the globs of --unrelated.
 	Unrelated []string
 }

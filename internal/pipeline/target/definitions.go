@@ -25,8 +25,8 @@ import (
 func (c *Comparison) pairDefinitions() {
 	users := sync.OnceValue(func() *userIndex { return indexUsers(c.Entries) })
 	for _, e := range c.Entries {
-		if len(e.RenderedInHead) > 1 || len(e.RenderedInBase) > 1 {
-			p := &definitionPairer{entry: e, users: users, isPaired: map[definitionPair]bool{}, contents: map[*model.Object]string{}}
+		if len(e.RenderedInHead) > 1 || len(e.RenderedInBase) > 1 || e.isNodeConfig() && e.changesPlace(c.lasting) {
+			p := &definitionPairer{entry: e, users: users, lasting: c.lasting, isPaired: map[definitionPair]bool{}, contents: map[*model.Object]string{}}
 			p.pairAll()
 		}
 	}
@@ -37,8 +37,9 @@ type definitionPair struct{ base, head DeliveredObject }
 
 // definitionPairer pairs the definitions of one entry.
 type definitionPairer struct {
-	entry *Entry
-	users func() *userIndex
+	entry   *Entry
+	users   func() *userIndex
+	lasting lastingFolders
 	// removed and added are the definitions that do not stay in their place.
 	removed, added []DeliveredObject
 
@@ -52,6 +53,9 @@ func (p *definitionPairer) pairAll() {
 	p.pairInPlace()
 	switch {
 	case len(e.RenderedInHead) == 0 || len(e.RenderedInBase) == 0:
+		p.pairWithNothing()
+	case e.isNodeConfig():
+		p.pairMoves()
 		p.pairWithNothing()
 	case len(p.removed)+len(p.added) > 0:
 		p.pairByUsers()
@@ -110,7 +114,7 @@ func (p *definitionPairer) unpaired() []definitionPair {
 }
 
 // pairWithNothing gives each unpaired definition a pair whose other side is empty. It is used for a name that only one
-// side has.
+// side has, and for node configurations.
 func (p *definitionPairer) pairWithNothing() {
 	for _, pair := range p.unpaired() {
 		p.add(pair.base, pair.head)

@@ -41,7 +41,7 @@ func (c *Comparison) collectEntries() {
 		}
 	}
 	for _, object := range unmatched {
-		index.addMovedOrRemoved(object)
+		index.addMovedOrRemoved(object, c.lasting)
 	}
 
 	for object := range objectsOf(lists.Filter(c.Head, func(u *Unit) bool { return u.Undelivered })) {
@@ -87,10 +87,13 @@ func (index *entryIndex) entryFor(object DeliveredObject) *Entry {
 
 // addMovedOrRemoved adds an object of the base that its target lacks in the head. It has moved if exactly one
 // new object can be its successor. Otherwise it gets an entry that only the base renders.
-func (index *entryIndex) addMovedOrRemoved(base DeliveredObject) {
+func (index *entryIndex) addMovedOrRemoved(base DeliveredObject, lasting lastingFolders) {
 	successors := lists.Filter(index.byKindAndName[kindAndName(base)], func(e *Entry) bool {
 		isNew := len(e.RenderedInBase) == 0
-		return isNew && isSuccessor(e.RenderedInHead[0], base)
+		if !isNew || !isSuccessor(e.RenderedInHead[0], base) {
+			return false
+		}
+		return !e.isNodeConfig() || lacksPlace(base) || lasting.isMove(base, e.RenderedInHead[0])
 	})
 	// Many clusters have a Namespace of one name, so another folder's new one does not show that this cluster keeps it.
 	from := base.Unit.Target

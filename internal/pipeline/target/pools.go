@@ -15,16 +15,12 @@ import (
 //	MayHidePools     a part that was not rendered, such as a remote chart, may have some
 //	MayDeliverPools  either of those, for the unit or one that it defines
 
-// PoolTest selects the objects that count as pools for a caller.
+// PoolTest selects the objects that count as pools for a caller. It is OwnsMachines, or the wider
+// kinds.Set.ShapesMachines.
 type PoolTest func(*model.Object) bool
 
 // OwnsMachines selects the objects whose deletion deletes machines.
 func OwnsMachines(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) }
-
-// ShapesMachines also selects templates, embedded pools and the kinds of the setting machineKinds.
-func ShapesMachines(machineKinds []kinds.Link) PoolTest {
-	return func(o *model.Object) bool { return kinds.ShapesMachines(o, machineKinds) }
-}
 
 // HoldsPools reports whether the output of a unit has a pool.
 func HoldsPools(u *render.Unit, isPool PoolTest) bool {

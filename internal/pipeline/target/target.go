@@ -38,6 +38,7 @@ func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
 	findHidden(c.Head, c.Base)
 	findHidden(c.Base, c.Head)
 
+	c.lasting = c.findLastingFolders()
 	c.collectEntries()
 	c.pairDefinitions()
 	c.markListings()
@@ -171,6 +172,7 @@ type Comparison struct {
 
 	// splitFrom maps each folder that is a target only because of a removal to the environment around it.
 	splitFrom map[string]string
+	lasting   lastingFolders
 }
 
 // ReportedKey returns the key by which reports and approvals name a target. If prod/a and prod/b both have

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -18,7 +17,7 @@ type usedNames []string
 // namesUsedByPools renders a possible source that does not build exactly, with placeholders for what is unknown.
 func (p possibleSource) namesUsedByPools() usedNames {
 	rendered := p.job.Render()
-	machines := lists.Filter(rendered.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
+	machines := lists.Filter(rendered.Objects, func(o *render.Object) bool { return p.build.Graph.Kinds.ShapesMachines(o.Object) })
 
 	var used []string
 	for _, o := range machines {

@@ -148,7 +148,7 @@ func (p possibleSource) poolNamespaces(rendered *render.Output, objects []render
 	isAlsoRenderedAlone := p.isPlainFolder(rendered) && !p.source.Find("kustomize").Exists() && p.build.Graph.Tree.IsDir(path.Clean(p.folder))
 	for _, o := range objects {
 		own := ownNamespace(o.Object)
-		isOfMachines := kinds.ShapesMachines(o.Object.Object, nil) || kinds.IsHost(o.GroupKind())
+		isOfMachines := p.build.Graph.Kinds.ShapesMachines(o.Object.Object) || kinds.IsHost(o.GroupKind())
 		getsOwnVerdict := isAlsoRenderedAlone && own != ""
 		if (isOfMachines || objectMayMakeMachines(o.Object)) && !getsOwnVerdict {
 			found = append(found, render.NamespacePattern{Name: appset.NameGlob(o.NamespaceGlob), IsAssumed: !isOfMachines})

@@ -30,6 +30,7 @@ var clusterScopedKinds = map[string][]string{
 	"karpenter.k8s.aws":                  {"EC2NodeClass"},
 	wellknown.KarpenterGroup:             {"NodeClaim", "NodePool"},
 	wellknown.MachineConfigGroup:         {"ContainerRuntimeConfig", "ControllerConfig", "KubeletConfig", "MachineConfig", "MachineConfigPool"},
+	"performance.openshift.io":           {"PerformanceProfile"},
 	wellknown.OpenShiftProjectGroup:      {"Project"},
 	wellknown.RuntimeGroup:               {"ExtensionConfig"},
 	"scheduling.hypershift.openshift.io": {"ClusterSizingConfiguration"},

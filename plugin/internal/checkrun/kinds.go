@@ -50,6 +50,6 @@ func (r reader) readsKind(gk model.GroupKind) bool {
 }
 
 // machineKinds returns the extra kinds that can affect machines, by the settings or by a reference.
-func (r reader) machineKinds() []kinds.Link {
-	return slices.Concat(r.Policy.machineKinds, r.referencedKinds)
+func (r reader) machineKinds() kinds.Set {
+	return slices.Concat(r.Policy.machineKinds, kinds.Set(r.referencedKinds))
 }

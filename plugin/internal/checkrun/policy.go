@@ -103,7 +103,7 @@ func NewUngatedPolicy(ctx context.Context, options Options, revisions *settings.
 func (p Policy) Options() Options { return p.options }
 
 // MachineKinds are the in-house kinds from which a controller makes pools.
-func (p Policy) MachineKinds() []kinds.Link { return p.machineKinds }
+func (p Policy) MachineKinds() kinds.Set { return p.machineKinds }
 
 // IsGated reports whether rollouts are limited or need approval.
 func (p Policy) IsGated() bool { return p.options.Limits.Active() }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -105,7 +104,7 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
 			return s.Used(o) // whether a pool may refer to it, as a NodePool does in spec.config
 		}
-		return kinds.ShapesMachines(o, r.machineKinds())
+		return r.machineKinds().ShapesMachines(o)
 	})
 }
 

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -64,7 +63,7 @@ func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int 
 	signs := 0
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
 		if include(u) && u.ShowsPools() {
-			machineObjects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, u.Kinds()) })
+			machineObjects := lists.Filter(u.Objects, func(o *render.Object) bool { return u.Kinds().ShapesMachines(o.Object) })
 			signs += 1 + len(machineObjects)
 		}
 	}

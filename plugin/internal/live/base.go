@@ -24,7 +24,7 @@ import (
 // and its templates. If no manifest can affect machines, the cluster is not contacted.
 //
 // machineKinds are further kinds that the user's settings declare to affect machines.
-func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (State, error) {
+func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds kinds.Set) (State, error) {
 	// Clusters and pools are listed, and other objects are read by name.
 	needs := listNeedsOf(desired)
 	named := comparedByName(desired, machineKinds)
@@ -157,7 +157,7 @@ func absentAPINote(kind source.Resource) model.NotEvaluated {
 
 // comparedByName lists the objects that can affect machines and that the listings do not cover. Without
 // their live state, an edit would look like a new object.
-func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.Reference {
+func comparedByName(desired *model.Snapshot, machineKinds kinds.Set) []model.Reference {
 	var out []model.Reference
 	related := kinds.NewIndirectInputs(desired.All())
 	for _, object := range desired.All() {

@@ -60,8 +60,7 @@ func (r Release) yamlEntry() string {
 // needsValues reports whether a chart fails to render for lack of valid values, or renders no pool.
 func needsValues(u *render.Unit) bool {
 	if u.Rendered() {
-		builtInMachineKinds := target.ShapesMachines(nil)
-		return !target.HoldsPools(u, builtInMachineKinds)
+		return !target.HoldsPools(u, u.Kinds().ShapesMachines)
 	}
 	return slices.ContainsFunc(u.Gaps, func(problem render.Gap) bool {
 		return problem.Cause == render.LacksValues || problem.Cause == render.RejectsValues

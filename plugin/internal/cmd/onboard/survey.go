@@ -84,7 +84,7 @@ type Unreadable struct {
 
 // NewSurvey describes the rendered work tree for the report of `init`. machineKinds are extra kinds that
 // the settings declare to affect machines. mask hides the values of Secrets in names and messages.
-func NewSurvey(workTree *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
+func NewSurvey(workTree *pipeline.Side, machineKinds kinds.Set, mask func(string) string) Survey {
 	s := Survey{units: workTree.Units()}
 	units := assignManagementClusters(workTree.Selected())
 	s.unreadValues = lists.Map(workTree.UnreadValues(), mask)
@@ -108,7 +108,7 @@ func assignManagementClusters(units []*render.Unit) []*target.Unit {
 	return target.Compare(units, nil, singleCluster).Head // There is no earlier revision to compare with.
 }
 
-func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(string) string) []KindCount {
+func countOtherKinds(units []*target.Unit, machineKinds kinds.Set, mask func(string) string) []KindCount {
 	counts := map[model.GroupKind]int{}
 	for _, u := range units {
 		for _, o := range u.Objects {

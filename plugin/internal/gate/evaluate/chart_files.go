@@ -23,13 +23,13 @@ import (
 
 // editMissingFromOutput names a machine-related object that a chart's file changes, if the output of
 // the releases of that chart does not change likewise. Otherwise it returns "".
-func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []kinds.Link) string {
+func editMissingFromOutput(change *pipeline.Change, name string, machineKinds kinds.Set) string {
 	file := change.Files[name]
 	before, after := file.Manifests()
 	var edits []*objectChange
 	for _, c := range changesBetween(objectsOf(before), objectsOf(after)) {
 		onlyMetadata := c.action == updated && !slices.ContainsFunc(c.fields, c.mayHaveEffect)
-		if kinds.ShapesMachines(c.object(), machineKinds) && !onlyMetadata {
+		if machineKinds.ShapesMachines(c.object()) && !onlyMetadata {
 			edits = append(edits, c)
 		}
 	}

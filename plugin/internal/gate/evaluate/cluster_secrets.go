@@ -12,7 +12,7 @@ import (
 // clusterSecretHazard warns of an edit of an Argo CD cluster Secret whose name and server cannot be
 // read. Its Applications look unchanged, since both sides have the same placeholder, but may go to
 // another cluster.
-func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []kinds.Link) string {
+func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds kinds.Set) string {
 	if c.action != updated || !argocd.MayNameAnotherCluster(c.old, c.new) {
 		return ""
 	}
@@ -22,7 +22,7 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 		if !isGeneratedForClusters(u) || !u.Definition.Mentions(placeholder) {
 			continue
 		}
-		if !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
+		if !target.IsFullyExcluded(u) && target.MayDeliverPools(u, machineKinds.ShapesMachines) {
 			return "the change may register another cluster with Argo CD, and " + u.String() + " would then apply its pools to that cluster"
 		}
 	}

@@ -48,7 +48,8 @@
 //	disposition.go                                    the ways in which a change is accounted for
 //	object*.go, coverage.go, field*.go, harmless*.go  the dispositions of objects
 //	relation*.go, parts.go, users.go                  which objects a pool reads
-//	wrappers.go, unwrap.go, embedded_pools.go         manifests inside other objects
+//	wrapped_pools*.go, unread_installers.go           pools inside other objects
+//	other_managers*.go                                objects of other node managers, alone or inside others
 //	unit*.go                                          the dispositions and digests of units
 //	file*.go, chart_files.go, unread.go               the dispositions of files
 //	machine_charts.go, declare_release.go             files that may be the values of a chart

@@ -23,7 +23,7 @@ var optionalEvidence = []string{capacity.NoteID, install.ReleaseEvidence, eviden
 
 // blockingReadFailures lists the kinds that a verdict depends on and that the cluster refused to list. The
 // live snapshot may be nil.
-func blockingReadFailures(desired, live *model.Snapshot, machineKinds []kinds.Link) []model.Problem {
+func blockingReadFailures(desired, live *model.Snapshot, machineKinds kinds.Set) []model.Problem {
 	if live == nil || len(live.Problems()) == 0 {
 		return nil
 	}

@@ -66,10 +66,10 @@ func (d scriptInputDetector) howToEvaluate(file pipeline.ChangedFile) string {
 
 // changedMachineObject names a machine-related object that a file adds, edits or
 // removes, or returns "". An added pool counts too, since it may exist already, unless it only moved there.
-func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, machineKinds []kinds.Link) string {
+func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, machineKinds kinds.Set) string {
 	before, after := file.Manifests()
 	for _, o := range objectsOf(after) {
-		if !kinds.ShapesMachines(o, machineKinds) {
+		if !machineKinds.ShapesMachines(o) {
 			continue
 		}
 		if findInFile(before, o) == nil && !existsUnchangedInBase(change, o) {
@@ -88,7 +88,7 @@ func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, ma
 		current := findInFile(after, old)
 		edited := current != nil && len(changedFields(old, current)) > 0
 		editedOrRemoved := edited || current == nil
-		if kinds.ShapesMachines(old, machineKinds) && editedOrRemoved {
+		if machineKinds.ShapesMachines(old) && editedOrRemoved {
 			return old.Kind + " " + old.Name
 		}
 		if manifest.IsUnit(old) && edited { // a HelmRelease, Application or the like

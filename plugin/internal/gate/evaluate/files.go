@@ -18,7 +18,7 @@ import (
 //	.hidden/all.yaml, a pool that nothing renders     Unaccounted: a script may apply it
 //
 // Only an Unaccounted file fails the gate. The counts are nil unless two git revisions are compared.
-func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.Link) ([]Change, *FileCounts) {
+func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds kinds.Set) ([]Change, *FileCounts) {
 	uses := findFileUses(change, gaps)
 	var out []Change
 	counts := &FileCounts{NoneDiffers: len(change.Files) == 0}

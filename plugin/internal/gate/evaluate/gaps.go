@@ -14,12 +14,12 @@ type Gap = gaps.Gap
 
 // AddOnsToTrace lists the add-ons that the caller must render again, with their hidden values traced, before it
 // calls Run.
-func AddOnsToTrace(change *pipeline.Change, machineKinds []kinds.Link) []*render.Unit {
+func AddOnsToTrace(change *pipeline.Change, machineKinds kinds.Set) []*render.Unit {
 	return gaps.AddOnsToTrace(change, judgeClassEdits(change), machineKinds)
 }
 
 // AnyDeliversPoolDependency reports whether one of the units renders the Namespace or a ConfigMap of a pool.
-func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds []kinds.Link) bool {
+func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds kinds.Set) bool {
 	return gaps.AnyDeliversPoolDependency(change, units, machineKinds)
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -26,12 +27,13 @@ type gatedVerdicts struct {
 
 // gatekeeper checks a change against the user's limits (such as --no-rollout) and approvals.
 type gatekeeper struct {
-	change    *pipeline.Change
-	limits    gate.Limits
-	approvals Approvals
-	now       time.Time
-	digests   *unitDigests
-	suppress  func([]*model.Finding)
+	change       *pipeline.Change
+	limits       gate.Limits
+	approvals    Approvals
+	now          time.Time
+	digests      *unitDigests
+	suppress     func([]*model.Finding)
+	machineKinds kinds.Set
 	// baseUnknown is true if the user gave no base, which only the KRM function allows.
 	baseUnknown bool
 	// doubtsPins is true if pinned pools are unknown although their feature gate is not known to be off.
@@ -58,6 +60,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		now:             options.Now,
 		digests:         digests,
 		suppress:        options.Acceptance.Suppress,
+		machineKinds:    options.MachineKinds,
 		baseUnknown:     options.BaseUnknown,
 		doubtsPins:      options.Settings.DoubtsPins,
 		neededByRequest: map[approvalRequest]*neededApproval{},
@@ -87,7 +90,7 @@ func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (
 		unreadable = slices.Concat(unreadable, unreadableFiles)
 	} else if g.baseUnknown {
 		// A lone ClusterClass, for example, has no pool that could fail the gate, and still must not pass.
-		unreadable = slices.Concat(unreadable, problemsWithoutBase(mgmtResults))
+		unreadable = slices.Concat(unreadable, problemsWithoutBase(mgmtResults, g.machineKinds))
 	}
 	g.furtherActions = findFurtherActions(mgmtResults...)
 	if len(mgmtResults) == 1 && len(mgmtResults[0].coveredPools) == 0 {

@@ -86,6 +86,34 @@ var poolSizes = []poolSize{
 			{"spec", "initProvider", "autoScalingEnabled"},
 		},
 	},
+	{
+		groupPrefix: "containerservice.azure.", kind: "KubernetesCluster", count: "spec.forProvider.defaultNodePool.nodeCount",
+		limits: []string{"spec.forProvider.defaultNodePool.minCount", "spec.forProvider.defaultNodePool.maxCount"},
+		autoscalerSigns: [][]string{
+			{"spec", "forProvider", "defaultNodePool", "enableAutoScaling"},
+			{"spec", "forProvider", "defaultNodePool", "autoScalingEnabled"},
+			{"spec", "forProvider", "defaultNodePool", "maxCount"},
+			{"spec", "initProvider", "defaultNodePool"},
+		},
+	},
+	{
+		groupPrefix: "eks.services.k8s.aws", kind: "Nodegroup", count: "spec.scalingConfig.desiredSize",
+		limits:          []string{"spec.scalingConfig.minSize", "spec.scalingConfig.maxSize"},
+		autoscalerSigns: [][]string{{"spec", "tags", "k8s.io/cluster-autoscaler/"}},
+	},
+	{
+		groupPrefix: kinds.AzureAgentPool.Group, kind: kinds.AzureAgentPool.Kind, count: "spec.count",
+		limits:          []string{"spec.minCount", "spec.maxCount"},
+		autoscalerSigns: [][]string{{"spec", "enableAutoScaling"}, {"spec", "maxCount"}},
+	},
+	{
+		groupPrefix: "container.cnrm.cloud.google.com", kind: "ContainerNodePool", count: "spec.nodeCount",
+		limits: []string{
+			"spec.autoscaling.minNodeCount", "spec.autoscaling.maxNodeCount", "spec.autoscaling.totalMinNodeCount", "spec.autoscaling.totalMaxNodeCount",
+		},
+		autoscalerSigns: [][]string{{"spec", "autoscaling"}},
+	},
+	{groupPrefix: "kops.k8s.io", kind: "InstanceGroup", limits: []string{"spec.minSize", "spec.maxSize"}},
 }
 
 // onlyAddsNodes reports whether an edit raises the size of a pool, or a limit of its autoscaler.
@@ -115,6 +143,9 @@ func (s poolSize) showsAutoscaler(o *model.Object) bool {
 
 func signsAt(o *model.Object, path []string) []model.Value {
 	parent, last := o.Get(path[:len(path)-1]...), path[len(path)-1]
+	if parent.IsList() { // Older API versions of Crossplane wrap each section in a list.
+		parent = lists.First(parent.Items())
+	}
 	keys := []string{last}
 	if strings.HasSuffix(last, "/") {
 		keys = lists.Filter(model.Keys(parent), func(key string) bool { return strings.HasPrefix(key, last) })

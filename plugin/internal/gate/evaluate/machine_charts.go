@@ -17,13 +17,13 @@ import (
 //
 // If a chart's templates do not show its keys, they are guessed from the release's known values files.
 // Such guesses come last in the result.
-func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
+func findMachineCharts(change *pipeline.Change, machineKinds kinds.Set) []machineChart {
 	var known, guessed []machineChart
 	for _, u := range change.Units.HeadAndBase() { // each Helm release or Kustomization, after and before the change
 		if u.Pending || u.HasOnlyOtherManagers() { // Its render was skipped, or is partial.
 			continue
 		}
-		isPoolOrTemplate := target.ShapesMachines(machineKinds)
+		isPoolOrTemplate := machineKinds.ShapesMachines
 		outputHasMachines := target.HoldsPools(u.Unit, isPoolOrTemplate)
 		mayHaveMachines := outputHasMachines || target.MayHidePools(u.Unit) // in a part that could not be rendered
 		if !mayHaveMachines {

@@ -45,5 +45,5 @@ type Options struct {
 }
 
 func (o Options) rulesConfig() rules.Config {
-	return rules.Config{Settings: o.Settings, Groups: o.Groups, Now: o.Now, NowGiven: o.NowGiven, BaseUnknown: o.BaseUnknown}
+	return rules.Config{Settings: o.Settings, Groups: o.Groups, Now: o.Now, NowGiven: o.NowGiven, BaseUnknown: o.BaseUnknown, MachineKinds: o.MachineKinds}
 }

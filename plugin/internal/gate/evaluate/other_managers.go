@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -16,6 +15,9 @@ import (
 // MachineSet.
 
 func (c *objectChange) dispositionOfOtherManager() (Disposition, string) {
+	if requestsNoUpgrade(c.object().GroupKind(), c.new) && !c.mayChangeInvisibly() {
+		return NoEffect, "it asks for no upgrade"
+	}
 	manager := kinds.Manager(c.object().GroupKind())
 	switch cause := c.whatMayReachNodes(); {
 	case cause != "" && c.gatesUnknownEffect():
@@ -32,14 +34,14 @@ func (c *objectChange) whatMayReachNodes() string {
 	case deleted:
 		return "the deletion of this object"
 	case created:
-		if actsOnExistingNodes(c.new) {
+		if kinds.ActsOnExistingNodes(c.new) {
 			return "this new object"
 		}
 		return ""
 	}
 
 	edits := lists.Filter(c.fields, func(f field) bool {
-		return c.mayHaveEffect(f) && !f.editsOnlyNulls() && !c.isHarmlessInKarpenter(f) && !c.onlyAddsNodes(f)
+		return c.mayHaveEffect(f) && !f.editsOnlyNulls() && !c.isOutsideNodeFields(f) && !c.isHarmlessInKarpenter(f) && !c.onlyAddsNodes(f)
 	})
 	switch {
 	case len(edits) > 0:
@@ -58,15 +60,6 @@ func (c *objectChange) showsBothValuesOf(path string) bool {
 
 func lacksVariableAt(o *model.Object, path string) bool {
 	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return render.LacksValue(p) && strings.HasPrefix(p.Field, path) })
-}
-
-// actsOnExistingNodes is true for a MachineConfig or ClusterCurator, and false for a kind that adds a pool or cluster.
-// A ControlPlaneMachineSet adopts the running control plane, and replaces each machine that differs from its template.
-func actsOnExistingNodes(o *model.Object) bool {
-	if o.GroupKind() == kinds.ControlPlaneMachineSet {
-		return o.Find("spec", "state").Text() != "Inactive" // Without a state, the one that the cluster has stays.
-	}
-	return o.Group() == wellknown.MachineConfigGroup || o.Group() == wellknown.OCMClusterGroup
 }
 
 // editsOnlyNulls reports whether an edit adds or drops a null, such as the `creationTimestamp: null` of generated

@@ -18,7 +18,7 @@ import (
 //
 // The function fields compute their results when first needed.
 type relations struct {
-	machineKinds []kinds.Link
+	machineKinds kinds.Set
 	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
 	nodeContent map[model.Reference]bool
 	// mayHidePools is true if something that could not be rendered may contain pools.
@@ -50,7 +50,7 @@ type releaseInput struct {
 	unit string
 }
 
-func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds []kinds.Link) *relations {
+func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds kinds.Set) *relations {
 	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
 	for _, evaluated := range mgmtResults {
 		maps.Copy(r.nodeContent, evaluated.mgmt.Scope.NodeContent())

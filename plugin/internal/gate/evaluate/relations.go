@@ -30,7 +30,7 @@ const (
 	indirectInput
 	// possibleInput may be read from a source that was not downloaded.
 	possibleInput
-	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
+	// embedsManifests is for a wrapper, an object with manifests inside; see wrapped_pools.go.
 	embedsManifests
 	// embedsRelease is for a ConfigMap or Secret whose text is a HelmRelease or the like, with values that suggest machines.
 	embedsRelease
@@ -49,7 +49,7 @@ func (r *relations) classify(c *objectChange) {
 	c.isUnknownPart = r.isUnknownPart(ref)
 	switch {
 	case c.role != kinds.Unrelated: // its kind says enough
-	case r.mayBeNodeContent(o):
+	case r.mayBeNodeContent(c):
 		c.relation = configuresNodes
 		c.whyRelated = "its content reaches the nodes of a NodePool"
 	case r.isPart(ref):
@@ -78,13 +78,17 @@ func (r *relations) isUnknownPart(ref model.Reference) bool {
 	}
 }
 
-// mayBeNodeContent reports whether a NodePool uses a ConfigMap or Secret. If some NodePools may not have been
-// rendered, their references are unknown, so any object that looks like node configuration counts.
-func (r *relations) mayBeNodeContent(o *model.Object) bool {
-	if r.nodeContent[o.Reference()] {
+// mayBeNodeContent reports whether a NodePool uses a ConfigMap or Secret. A ConfigMap in the form of a node
+// configuration has no other use, so its edit counts even if its NodePool is not in the input. Its deletion is an
+// ordinary clean-up, unless some NodePools may not have been rendered.
+func (r *relations) mayBeNodeContent(c *objectChange) bool {
+	switch {
+	case r.nodeContent[c.object().Reference()]:
 		return true
+	case c.action == updated:
+		return kinds.IsNodeConfig(c.old) || kinds.IsNodeConfig(c.new)
 	}
-	return r.mayHidePools && kinds.IsNodeConfig(o)
+	return r.mayHidePools && kinds.IsNodeConfig(c.object())
 }
 
 // classifyByConsumers handles an object whose kind does not affect machines, and that no pool names.

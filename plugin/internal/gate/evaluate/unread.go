@@ -50,7 +50,7 @@ type scriptInputDetector struct {
 	copiesOfRemoved           func() map[string][]string
 }
 
-func newScriptInputDetector(change *pipeline.Change, machineKinds []kinds.Link) scriptInputDetector {
+func newScriptInputDetector(change *pipeline.Change, machineKinds kinds.Set) scriptInputDetector {
 	return scriptInputDetector{
 		change:                    change,
 		machineKinds:              machineKinds,
@@ -230,9 +230,9 @@ func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 
 // deliversMachines reports whether any unit renders machines. The entries of the setting `releases` do not
 // count: a user who has listed envs/dev.yaml there may still install envs/prod.yaml from a script.
-func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
+func deliversMachines(units []*target.Unit, machineKinds kinds.Set) bool {
 	for _, u := range units {
-		if !u.IsDeclared() && !u.HasOnlyOtherManagers() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {
+		if !u.IsDeclared() && !u.HasOnlyOtherManagers() && target.HoldsPools(u.Unit, machineKinds.ShapesMachines) {
 			return true
 		}
 	}

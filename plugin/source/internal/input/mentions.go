@@ -65,8 +65,8 @@ func mentionedCustomAPIVersions(text []byte) []string {
 	return apiVersions
 }
 
-// isOtherNodeManager matches the kinds of node managers other than Cluster API and HyperShift. Reports
-// only name those, so a broken one hides no finding.
+// isOtherNodeManager matches the kinds of node managers other than Cluster API and HyperShift. The gate
+// judges those too, but finds a broken file of theirs through its text.
 func isOtherNodeManager(apiVersion, kind string) bool {
 	group, _, _ := strings.Cut(apiVersion, "/")
 	return machine.RoleOf(model.GroupKind{Group: group, Kind: kind}) == machine.NodeManager

@@ -61,6 +61,9 @@ func (f finder) inFields(object model.Value) (found []Manifest) {
 			found = append(found, f.inValue(field)...)
 		}
 	}
+	if kinds.IsMachineAPIGroup(model.GroupOf(object.Find("apiVersion").Text())) { // Its MachinePool has a verdict.
+		found = slices.DeleteFunc(found, func(m Manifest) bool { return m.GroupKind() == kinds.AzureAgentPool })
+	}
 	return found
 }
 

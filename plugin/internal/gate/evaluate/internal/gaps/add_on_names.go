@@ -66,12 +66,12 @@ func (n neededObjects) mayChangeWith(addOn *target.Unit) bool {
 }
 
 // AnyDeliversPoolDependency reports whether one of the units renders the Namespace or a ConfigMap of a pool.
-func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds []kinds.Link) bool {
+func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds kinds.Set) bool {
 	needed := findNeededObjects(change, machineKinds)
 	return slices.ContainsFunc(units, func(u *target.Unit) bool { return slices.ContainsFunc(u.Objects, needed.has) })
 }
 
-func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neededObjects {
+func findNeededObjects(change *pipeline.Change, machineKinds kinds.Set) neededObjects {
 	needed := neededObjects{configMaps: map[string]bool{}, undelivered: map[string][]neededObject{}}
 	needed.namespaces = sync.OnceValue(func() pipeline.PoolNamespaces { return change.PoolNamespaces(machineKinds) })
 	inHead := findDeliveries(change.Units.Head)
@@ -100,7 +100,7 @@ func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neede
 
 // namespaceAndConfigMapsOf lists the Namespace of a pool or cluster, if that can be deleted, and the ConfigMaps that
 // HyperShift gives its nodes. It returns nothing for other objects.
-func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs []model.Reference) {
+func namespaceAndConfigMapsOf(o *model.Object, machineKinds kinds.Set) (refs []model.Reference) {
 	gk := o.GroupKind()
 	if gk == model.NodePoolKind || gk == manifest.HostedCluster {
 		refs = lists.Filter(kinds.NodeContent(o), func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap })

@@ -15,7 +15,7 @@ import (
 // AddOnsToTrace lists the untraced add-ons that something may depend on, in either revision. Their objects have
 // unmarked stand-ins for hidden values, so the caller must render them again before the evaluation. Whatever then
 // fails the gate has the same findings and digests as if no add-on had been left untraced.
-func AddOnsToTrace(change *pipeline.Change, classEdits []ClassEdit, machineKinds []kinds.Link) []*render.Unit {
+func AddOnsToTrace(change *pipeline.Change, classEdits []ClassEdit, machineKinds kinds.Set) []*render.Unit {
 	addOns := lists.Filter(change.Units.HeadAndBase(), func(u *target.Unit) bool { return slices.ContainsFunc(u.Gaps, render.Gap.IsUntracedAddOn) })
 	if len(addOns) == 0 {
 		return nil
@@ -47,14 +47,14 @@ func AddOnsToTrace(change *pipeline.Change, classEdits []ClassEdit, machineKinds
 
 // objectReaders knows which objects the rules and the renderer may read.
 type objectReaders struct {
-	machineKinds []kinds.Link
+	machineKinds kinds.Set
 	// inMachineSpecs has every string in the spec of a machine-related object. Any may name a Secret.
 	inMachineSpecs map[string]bool
 	// unitInputs are the ConfigMaps, Secrets and other objects that units take values from.
 	unitInputs []kinds.Link
 }
 
-func findReaders(change *pipeline.Change, machineKinds []kinds.Link) objectReaders {
+func findReaders(change *pipeline.Change, machineKinds kinds.Set) objectReaders {
 	r := objectReaders{machineKinds: machineKinds, inMachineSpecs: map[string]bool{}}
 	objects := change.StoredObjects()
 	for _, u := range change.Units.HeadAndBase() {
@@ -73,7 +73,7 @@ func findReaders(change *pipeline.Change, machineKinds []kinds.Link) objectReade
 	r.unitInputs = lists.Distinct(r.unitInputs)
 
 	for _, o := range objects {
-		if kinds.ShapesMachines(o, machineKinds) {
+		if machineKinds.ShapesMachines(o) {
 			manifest.VisitScalars(o.Find("spec"), func(v model.Value) { r.inMachineSpecs[v.Text()] = true })
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // Find lists the gaps of both revisions. The list is complete even if the change breaks a unit.
-func Find(change *pipeline.Change, classEdits []ClassEdit, machineKinds []kinds.Link) (found []Gap, buildErr error) {
+func Find(change *pipeline.Change, classEdits []ClassEdit, machineKinds kinds.Set) (found []Gap, buildErr error) {
 	f := &finder{change: change, classEdits: classEdits, machineKinds: machineKinds}
 	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
 	f.poolNamespaces = sync.OnceValue(func() pipeline.PoolNamespaces { return change.PoolNamespaces(machineKinds) })
@@ -36,7 +36,7 @@ func Find(change *pipeline.Change, classEdits []ClassEdit, machineKinds []kinds.
 type finder struct {
 	change       *pipeline.Change
 	classEdits   []ClassEdit
-	machineKinds []kinds.Link
+	machineKinds kinds.Set
 	// poolDependencies are the ConfigMaps and Secrets that pools depend on.
 	poolDependencies     func() []model.Reference
 	poolNamespaces       func() pipeline.PoolNamespaces

@@ -27,7 +27,7 @@ type objectUsers struct {
 
 func (f *finder) findObjectUsers() objectUsers {
 	var users objectUsers
-	shapesMachines := target.ShapesMachines(f.machineKinds)
+	shapesMachines := f.machineKinds.ShapesMachines
 	for _, u := range f.change.Units.HeadAndBase() {
 		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
 		for _, o := range slices.Concat(u.Objects, inFolders) {

@@ -78,7 +78,7 @@ func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependen
 // isKnownToDeliverPools reports whether a unit or a descendant has pools in its output or, if its chart was
 // not downloaded, shows other signs of them. To miss such a chart is safe: its changes fail the gate anyway.
 func (f *finder) isKnownToDeliverPools(u *target.Unit) bool {
-	isPool := target.ShapesMachines(f.machineKinds)
+	isPool := f.machineKinds.ShapesMachines
 	if target.HoldsPools(u.Unit, isPool) || u.ShowsPools() {
 		return true
 	}
@@ -118,7 +118,7 @@ func (f *finder) withDependents(stopped *target.Unit, waits func(u, other *targe
 }
 
 func (f *finder) mayDeliverPools(u *target.Unit) bool {
-	return !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds))
+	return !target.IsFullyExcluded(u) && target.MayDeliverPools(u, f.machineKinds.ShapesMachines)
 }
 
 // waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.

@@ -112,7 +112,7 @@ func (f *finder) unitsWithMachines(units []*target.Unit) (certain, possible depe
 }
 
 func (f *finder) affectsMachines(o *model.Object) bool {
-	if kinds.ShapesMachines(o, f.machineKinds) {
+	if f.machineKinds.ShapesMachines(o) {
 		return true
 	}
 	return o.GroupKind() == manifest.ConfigMap && slices.Contains(f.poolDependencies(), o.Reference())

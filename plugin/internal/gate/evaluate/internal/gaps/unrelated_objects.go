@@ -104,7 +104,7 @@ func (f *finder) isReadForPools(owner *target.Unit, matches func(model.Reference
 		if u.IsVersionOf(owner) || !slices.ContainsFunc(u.LookedUpObjects, matches) {
 			continue
 		}
-		if target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds)) {
+		if target.MayDeliverPools(u, f.machineKinds.ShapesMachines) {
 			return true
 		}
 	}

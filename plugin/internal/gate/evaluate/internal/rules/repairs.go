@@ -99,10 +99,10 @@ func kindRepair(mgmt management.Cluster, old *model.Object) (repair, bool) {
 
 // withRepairsUnknown keeps the repaired objects, and the pools that depend on them, from passing as new
 // or unchanged.
-func withRepairsUnknown(mgmt management.Cluster, repairs []repair, out Output) Output {
+func withRepairsUnknown(mgmt management.Cluster, machineKinds kinds.Set, repairs []repair, out Output) Output {
 	for _, r := range repairs {
 		for _, o := range r.objects {
-			if outcome := mgmt.Scope.Outcome(o.Reference()); outcome != nil && kinds.ShapesMachines(o, nil) {
+			if outcome := mgmt.Scope.Outcome(o.Reference()); outcome != nil && machineKinds.ShapesMachines(o) {
 				out.Ambiguous = append(out.Ambiguous, outcome)
 			}
 			pools := lists.Filter(out.Pools, func(p verdict.Pool) bool { return p.Rolls == rollout.No && mayDependOn(mgmt, p, o) })

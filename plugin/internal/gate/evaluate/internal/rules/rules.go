@@ -27,11 +27,12 @@ func (g Groups) Has(group string) bool { return len(g) == 0 || slices.Contains(g
 
 // Config is what the user chose. See evaluate.Options for its fields.
 type Config struct {
-	Settings    topology.Settings
-	Groups      Groups
-	Now         time.Time
-	NowGiven    bool
-	BaseUnknown bool
+	Settings     topology.Settings
+	Groups       Groups
+	Now          time.Time
+	NowGiven     bool
+	BaseUnknown  bool
+	MachineKinds kinds.Set
 }
 
 // Admission is what the API server says about the change.
@@ -102,7 +103,7 @@ func Run(in Input) Output {
 		markUnknown(pools)
 	}
 	out := Output{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
-	return withRepairsUnknown(mgmt, repairs, withoutOverlaidRefusals(mgmt, out))
+	return withRepairsUnknown(mgmt, in.MachineKinds, repairs, withoutOverlaidRefusals(mgmt, out))
 }
 
 // withoutAdmitted returns the findings that can refuse their object.
@@ -135,7 +136,7 @@ func parseProblems(mgmt management.Cluster, repairs []repair) model.Result {
 	return found
 }
 
-// duplicateKeys reports repeated YAML keys. It skips the objects of other node managers, which are not evaluated.
+// duplicateKeys reports repeated YAML keys. It skips the objects of other node managers, which no rule validates.
 func duplicateKeys(state *model.Snapshot, reports func(*model.Object) bool) model.Result {
 	var objects []*model.Object
 	for _, o := range state.All() {

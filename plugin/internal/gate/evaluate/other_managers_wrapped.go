@@ -21,7 +21,8 @@ import (
 //	the limits of Karpenter's NodePool in a ConfigMap     pass
 //	the severity of that Policy                           passes too
 //
-// The finding is about the inner object, so that a suppression of its kind matches. wrapped_sources.go lists the wrappers.
+// The finding is about the inner object, so that a suppression of its kind matches.
+// other_managers_wrappers.go lists the wrappers.
 
 // changedWrapper is an object or a file that the change adds, edits or removes, with the manifests in both versions.
 type changedWrapper struct {

@@ -21,7 +21,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
-// This file lists the changed objects and files whose content wrapped_objects.go compares. A wrapper that needs an
+// This file lists the changed objects and files whose content other_managers_wrapped.go compares. A wrapper that needs an
 // approval as a whole is left out, so that one edit needs one approval.
 
 // findWrappedChanges lists the objects that change inside wrappers. entries are the report's other entries.
