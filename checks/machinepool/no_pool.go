@@ -25,7 +25,8 @@ func NoPool(m *module.Module, c contract.Contract, discovered bool) string {
 	// Such a module counts as a pool, unless an input shows that it is for a cluster or a single machine.
 	if counts.reserved > 0 {
 		hasPoolSize := m.Variable(contract.Replicas) != nil
-		if hasPoolSize || !managesCloudResources(m) { // Without resources, it may be a draft.
+		mayBeDraft := !discovered && !managesCloudResources(m)
+		if hasPoolSize || mayBeDraft {
 			return ""
 		}
 		return counts.otherRoleReason // It is "" without such an input.

@@ -9,7 +9,7 @@ import (
 func outputProviderIDOrder() Rule {
 	return Rule{
 		Meta: model.Meta{
-			ID: "output/provider-id-order", Severity: model.Info,
+			ID: "output/provider-id-order", Severity: model.Warning,
 			Title: "distinct() does not sort provider_id_list",
 			Why: "distinct() removes duplicates from a list, but does not sort it. If the cloud returns the instances in a different order, a " +
 				"Terraform refresh shows a change in the provider_id_list output although the instances are the same. The pool itself is not " +

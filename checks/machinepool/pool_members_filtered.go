@@ -52,7 +52,7 @@ func (in *Input) filteringConditionFinding(r flow.Restriction) model.Finding {
 		"a condition removes some instances (%s) from the provider_id_list output. Cluster API deletes the Node of any instance that disappears from this list", missing)
 	switch {
 	case missing == "unhealthy":
-		f.Severity = model.Warning // The condition tests a flag, of which only the name suggests health.
+		f.Severity = model.Warning // Only the name of a flag, or a word, suggests health.
 	case len(in.poolResources()) == 0:
 		f.Severity = model.Warning // Without a known group, the cloud's states are unknown.
 	}

@@ -69,7 +69,7 @@ func TestVectors(t *testing.T) {
 			nil,
 		},
 		"try around sort":  {[]change{replaceList("try(sort(local.ids), [])")}, nil},
-		"distinct only":    {[]change{replaceList("distinct(local.ids)")}, []string{"info output/provider-id-order"}},
+		"distinct only":    {[]change{replaceList("distinct(local.ids)")}, []string{"warning output/provider-id-order"}},
 		"set":              {[]change{replaceList("tolist(toset(local.ids))")}, nil},
 		"unsorted":         {[]change{replaceList("local.ids")}, []string{"warning output/provider-id-list-shape"}},
 		"unknown function": {[]change{replaceList("provider::acme::order(local.ids)")}, nil},

@@ -45,16 +45,23 @@ func (f *filter) rejectedStates(path []string, s provider.States) []string {
 
 var healthFlagNames = []string{"healthy", "ready", "running", "is_running", "is_healthy", "in_service", "active"}
 
-// dropsUnhealthy reports whether the attribute at path is a health flag, and the filter drops instances
-// for which it is false.
+// dropsUnhealthy reports whether the attribute at path holds an instance's health, as a flag or as a word,
+// and the filter keeps only the healthy ones.
 func (f *filter) dropsUnhealthy(path []string) bool {
-	if !slices.Contains(healthFlagNames, path[len(path)-1]) {
+	if slices.Contains(healthFlagNames, path[len(path)-1]) && f.keepsOnlyFirst(path, cty.True, cty.False) {
+		return true
+	}
+	return slices.ContainsFunc(letterCases, func(toCase func(string) string) bool {
+		return f.keepsOnlyFirst(path, cty.StringVal(toCase("healthy")), cty.StringVal(toCase("unhealthy")))
+	})
+}
+
+// keepsOnlyFirst reports whether the filter keeps an element with the first value at path, and drops one with the second.
+func (f *filter) keepsOnlyFirst(path []string, first, second cty.Value) bool {
+	if kept, known := f.keepsElementWith(path, first); !known || !kept {
 		return false
 	}
-	if kept, known := f.keepsElementWith(path, cty.True); !known || !kept {
-		return false
-	}
-	kept, known := f.keepsElementWith(path, cty.False)
+	kept, known := f.keepsElementWith(path, second)
 	return known && !kept
 }
 

@@ -26,7 +26,7 @@ type Linter struct {
 	// the other runtime is read with that one.
 	Runtime         module.Runtime
 	RuntimeExplicit bool
-	// Recursive searches a tree for modules, except in the folders that Ignore matches.
+	// Recursive searches a tree for modules, except in testdata and in the folders that Ignore matches.
 	Recursive bool
 	Ignore    []string
 	// AllowWarnings are the rules whose warnings become infos.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -19,7 +20,7 @@ import (
 //
 // A module that fails to load adds an error, but does not stop the others.
 func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
-	dirs := slices.DeleteFunc(t.Directories(), func(dir string) bool { return source.Ignored(l.Ignore, dir) })
+	dirs := slices.DeleteFunc(t.Directories(), func(dir string) bool { return isFixture(dir) || source.Ignored(l.Ignore, dir) })
 	if l.onlyDirs != nil {
 		dirs = l.onlyDirs
 	}
@@ -55,6 +56,10 @@ func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
 		}
 	}), errors.Join(failures...)
 }
+
+// isFixture reports whether a folder is in or below testdata, where tools keep modules that are wrong on purpose.
+// dir is relative to the folder that is searched, so a user can still name such a folder.
+func isFixture(dir string) bool { return slices.Contains(strings.Split(dir, "/"), "testdata") }
 
 // appendDistinct appends err to all, unless all has an error with the same text. A broken file in a shared
 // module would otherwise be reported once for each caller.

@@ -34,7 +34,7 @@ func (l Linter) Search(files *revision.Tree, name string, skip func(dir string) 
 		dir := path.Dir(file)
 		folders = append(folders, dir)
 		text, _ := files.ReadFile(file) // readTree records unreadable files.
-		if contractNames.Match(text) && !skip(dir) {
+		if contractNames.Match(text) && !isFixture(dir) && !skip(dir) {
 			candidates = append(candidates, dir)
 		}
 	}

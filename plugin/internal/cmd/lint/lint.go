@@ -47,7 +47,7 @@ const lintExample = `  # check the module in the current folder, and fail on war
   %[1]s lint modules/aws-pool -f clusters/
 
   # replace CAPTF's linter tfcapi-lint, with the same flags and JSON format
-  %[1]s lint modules/aws-pool --role machinepool --json --allow-warning pool/version-suffix
+  %[1]s lint module modules/aws-pool --role machinepool --json --allow-warning pool/version-suffix
 
   # does a new join token roll the pool? Compare two Terraform plans
   %[1]s lint modules/aws-pool --plan base.json --plan rotated.json
@@ -69,7 +69,7 @@ changing the variable replaces instances. Findings show the path from the variab
 group.
 
 Without arguments, lint checks the current folder. If you name a file, lint checks the module that
-contains the file.
+contains the file. As in tfcapi-lint, the word "module" may come before the folder.
 
 lint reports a problem as an error only if it can prove the problem. Use --show-unknown to list the
 checks that lint could not evaluate. lint does not run Terraform, and downloads nothing.`,
@@ -97,7 +97,7 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.contract, "contract", contract.V1Alpha1().Version, "version of CAPTF's module contract to check against")
 	fs.StringVar(&o.Runtime, "runtime", string(module.Terraform), "read the files of a module as this tool would: terraform or opentofu")
 	fs.BoolVar(&o.Recursive, "recursive", false, "check every module in or below the given directories\n"+
-		"Modules that another module calls are not checked on their own.")
+		"Folders named testdata are skipped, and modules that another module calls are not checked on their own.")
 	fs.StringArrayVar(&o.plans, "plan", nil, "Terraform plan to check, from terraform show -json\n"+
 		"With two plans, lint reports the changes that only the second plan makes.")
 	fs.BoolVar(&o.strict, "strict", false, "exit with 1 on warnings as well as errors")
@@ -117,12 +117,34 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 // Complete resolves arguments and flags.
 func (o *Options) Complete(args []string) error {
 	o.runtimeGiven = o.Flags.Changed("runtime")
+	args, err := withoutCommandWord(args)
+	if err != nil {
+		return err
+	}
 	o.Dirs = lists.Distinct(lists.Map(args, moduleFolder))
 	if len(args) == 0 && !o.FromFiles() && len(o.plans) == 0 {
 		o.Dirs = []string{"."}
 	}
 	o.InputOptions.Recursive = true // --recursive is about modules. Manifests are always read recursively.
 	return errors.Join(o.InputOptions.Complete(), o.ReadVariables())
+}
+
+// withoutCommandWord accepts `lint module DIR`, so that a CI job of tfcapi-lint needs only the new program's name.
+// A folder with the name of a command is still a folder.
+func withoutCommandWord(args []string) ([]string, error) {
+	if len(args) < 2 {
+		return args, nil
+	}
+	if info, err := os.Stat(args[0]); err == nil && info.IsDir() {
+		return args, nil
+	}
+	switch args[0] {
+	case "module":
+		return args[1:], nil
+	case "image", "schema":
+		return nil, fmt.Errorf("there is no folder %[1]s, and lint checks only the source of a pool module; run tfcapi-lint %[1]s instead", args[0])
+	}
+	return args, nil
 }
 
 // moduleFolder returns the folder of a Terraform file, and any other argument unchanged.
@@ -139,7 +161,7 @@ func (o *Options) Validate() error {
 	known := contract.V1Alpha1()
 	switch {
 	case o.role != known.Role:
-		return fmt.Errorf("--role %q: only modules of the role %s are checked", o.role, known.Role)
+		return fmt.Errorf("--role %q: only modules of the role %s are checked; use tfcapi-lint for the other roles", o.role, known.Role)
 	case o.contract != known.Version:
 		return fmt.Errorf("--contract %q: the only version is %s", o.contract, known.Version)
 	case o.Runtime != string(module.Terraform) && o.Runtime != string(module.OpenTofu):

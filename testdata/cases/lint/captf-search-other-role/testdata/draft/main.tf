@@ -1,0 +1,1 @@
+variable "machinepool_name" { type = string }
