@@ -24,6 +24,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -186,6 +187,10 @@ func (d dump) neutralize(t *testing.T) string {
 				continue
 			}
 			if conditions.AwaitedPrerequisite(c) != conditions.NoPrerequisite {
+				continue
+			}
+			// These reasons are constants of the Terraform provider's API, which links.yaml lists.
+			if state := c.ApplyState(); state == provider.ApplyRunning || state == provider.ApplyBlocked {
 				continue
 			}
 

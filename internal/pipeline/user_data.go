@@ -12,6 +12,7 @@ import (
 
 // dependenciesWithUserData returns the references between objects. A MachinePool whose provider replaces
 // its nodes for new user data also depends on the Secrets with that data, and on the objects that make them.
+// In the same way, its infrastructure and that of its cluster depend on the sources of their variables.
 func dependenciesWithUserData(objects []*model.Object) *manifest.Dependencies {
 	dependencies := manifest.NewDependencies(objects)
 	isMachinePool := func(o *model.Object) bool { return o.Kind == "MachinePool" && o.Group() == wellknown.ClusterAPIGroup }
@@ -27,6 +28,11 @@ func dependenciesWithUserData(objects []*model.Object) *manifest.Dependencies {
 			makers[kinds.SecretOf(o)] = append(makers[kinds.SecretOf(o)], o.Reference())
 		}
 	}
+	dependOn := func(o *model.Object, content provider.ContentReference) {
+		holder := content.Holder(o.Namespace)
+		dependencies.Add(o.Reference(), holder)
+		dependencies.Add(o.Reference(), makers[holder]...)
+	}
 	for _, pool := range objects {
 		if !isMachinePool(pool) {
 			continue
@@ -36,9 +42,12 @@ func dependenciesWithUserData(objects []*model.Object) *manifest.Dependencies {
 			return byName[model.Reference{GroupKind: model.RefKind(ref), Namespace: pool.Namespace, Name: ref.Find("name").Text()}]
 		}
 		for _, content := range provider.FollowedContent(pool, resolve("infrastructureRef"), resolve("bootstrap", "configRef")) {
-			secret := content.Holder(pool.Namespace)
-			dependencies.Add(pool.Reference(), secret)
-			dependencies.Add(pool.Reference(), makers[secret]...)
+			dependOn(pool, content)
+		}
+	}
+	for _, o := range objects {
+		for _, source := range provider.AppliedVariableSources(o) {
+			dependOn(o, source.ContentReference)
 		}
 	}
 	return dependencies

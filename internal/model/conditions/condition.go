@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Condition is one entry of status.conditions.
@@ -32,9 +33,9 @@ func (c Condition) True() bool { return c.Status == "True" }
 func (c Condition) False() bool { return c.Status == "False" }
 
 // Severity returns Error, Warning, Info or "". Only v1beta1 has one. An activity that the provider
-// refuses to start counts as Error.
+// refuses to start counts as Error, and so does an apply that has failed or cannot start.
 func (c Condition) Severity() string {
-	if c.IsRefusedActivity() {
+	if c.IsRefusedActivity() || c.ApplyState() >= provider.ApplyBlocked {
 		return "Error"
 	}
 	return c.Value.Find("severity").Text()

@@ -116,7 +116,7 @@ func (c Condition) Role() Role {
 // TracksRolloutOrScaling reports whether the type is abnormal only while a rollout, scaling or a provider's update runs.
 func TracksRolloutOrScaling(c Condition) bool {
 	if c.Role() == ProviderDefined {
-		return c.typeEndsIn(finiteWorkSuffixes) && !c.IsRefusedActivity()
+		return c.typeEndsIn(finiteWorkSuffixes) && !c.IsRefusedActivity() || c.ApplyState() != provider.NoApplyLeft
 	}
 	return c.Role() == RolloutProgress
 }
@@ -129,7 +129,7 @@ func (c Condition) IsRefusedActivity() bool {
 
 // IsActivityType reports whether the type names an ongoing activity, such as Updating or Progressing.
 func IsActivityType(c Condition) bool {
-	if c.Role() == RolloutProgress {
+	if c.Role() == RolloutProgress || c.ApplyState() == provider.ApplyRunning {
 		return true
 	}
 	return c.typeEndsIn(activitySuffixes) && !c.IsRefusedActivity()

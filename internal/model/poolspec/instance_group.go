@@ -24,6 +24,8 @@ type instanceGroup struct {
 	honorsManagedBy bool
 	// createsWithReplicas is true if that applies only after the group was created.
 	createsWithReplicas bool
+	// autoscalesByAnnotations is true if valid limits in the pool's annotations make it disregard replicas instead.
+	autoscalesByAnnotations bool
 	// omitsSection is true if the autoscaler is on only because that is the provider's default.
 	omitsSection bool
 }
@@ -71,7 +73,11 @@ func referenceAt(ref model.Value, namespace string) model.Reference {
 
 // readGroup reads an object, which is nil if the input lacks it.
 func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanceGroup {
-	group := instanceGroup{honorsManagedBy: !kind.IgnoresReplicasManagedBy, createsWithReplicas: kind.CreatesWithReplicas}
+	group := instanceGroup{
+		honorsManagedBy:         !kind.IgnoresReplicasManagedBy,
+		createsWithReplicas:     kind.CreatesWithReplicas,
+		autoscalesByAnnotations: kind.AutoscalesByAnnotations,
+	}
 	if o == nil {
 		return group
 	}

@@ -108,6 +108,9 @@ func (s Scaling) IgnoresReplicas() bool {
 }
 
 func (s Scaling) isHandedOverByAnnotation() bool {
+	if s.infrastructure.autoscalesByAnnotations {
+		return s.Declared.hasValidLimits()
+	}
 	return s.infrastructure.honorsManagedBy && s.Declared.isManagedExternally()
 }
 

@@ -1,6 +1,7 @@
 package poolspec
 
 import (
+	"math"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -55,6 +56,11 @@ func SizeIn(objectOrEntry model.Value) Size {
 
 // HasLimits reports whether a limit of the cluster autoscaler is set.
 func (s Size) HasLimits() bool { return s.Min.Exists() || s.Max.Exists() }
+
+func (s Size) hasValidLimits() bool {
+	least, most := Number(s.Min), Number(s.Max)
+	return least != nil && most != nil && 0 <= *least && *least <= *most && *most <= math.MaxInt32
+}
 
 // Autoscaled reports whether a controller may set the replicas, so that the written ones are not the real ones.
 func (s Size) Autoscaled() bool { return s.isManagedExternally() || s.HasLimits() }

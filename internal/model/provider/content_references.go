@@ -50,10 +50,14 @@ func ContentReferences(kind string, read Reader) []ContentReference {
 
 // ContentReferencesOf is ContentReferences for a manifest.
 func ContentReferencesOf(o *model.Object) []ContentReference {
-	return ContentReferences(o.Kind, func(path ...string) any {
+	return ContentReferences(o.Kind, manifestReader(o))
+}
+
+func manifestReader(o *model.Object) Reader {
+	return func(path ...string) any {
 		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
 		return data
-	})
+	}
 }
 
 // userDataKey is the key of a bootstrap data Secret in Cluster API's contract.

@@ -115,6 +115,9 @@ type Kind struct {
 	// IgnoresReplicasManagedBy is true if the provider applies a MachinePool's replicas even if the
 	// annotation cluster.x-k8s.io/replicas-managed-by hands them to an autoscaler.
 	IgnoresReplicasManagedBy bool `json:"ignoresReplicasManagedBy"`
+	// AutoscalesByAnnotations is true if the provider disregards replicas exactly while the pool has a valid minimum and
+	// maximum in the annotations of the cluster autoscaler.
+	AutoscalesByAnnotations bool `json:"autoscalesByAnnotations"`
 	// CreatesWithReplicas is true if the provider honors that annotation only once the pool exists in the cloud.
 	CreatesWithReplicas bool `json:"createsWithReplicas"`
 	// CopiesDesiredSize is true if the provider writes the size that an autoscaler asks for to the

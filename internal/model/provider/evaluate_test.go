@@ -171,7 +171,8 @@ var edits = map[string][]string{
 		"uncertain <|subnetName: a>", "refused subnetName: <a|b>", "refused enableFIPS: <false|true>",
 	},
 	"TerraformMachinePool": {
-		"none membershipRefreshIntervalSeconds: <60|120>", "none <|drift: {intervalSeconds: 600}>", "none <|jobs: {activeDeadlineSeconds: 60}>",
+		"none membershipRefreshIntervalSeconds: <60|120>", "none <|drift: {intervalSeconds: 600}>", "none <|jobs: {activeDeadlineSeconds: 600}>",
+		"none <|deletionPolicy: Retain>",
 		"none <drift: {action: Remediate}|>", "unknown <|drift: {action: Remediate}>", "unknown <|jobs: {env: [{name: AWS_REGION, value: a}]}>",
 		"unknown source: {image: <a|b>}", "unknown variables: {size: <a|b>}", "unknown <|variables: {spot: false}>", "replace pool: {version: v1.30.<1|2>}",
 		"none pool: {bootstrap: {dataSecretName: <a|b>}}", "unknown variables: {a: b, <|zones: []>}", "unknown variables: {disk: {a: b, <|size: 0>}}",

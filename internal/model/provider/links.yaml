@@ -90,6 +90,28 @@ blockDuringUpdates:
   - failed to wait for nodegroup to be active # The provider waits 30 minutes at a time.
   - "nodegroup config: .*ResourceInUseException" # EKS refuses a second update while one runs.
 
+# How the Terraform provider reports the Jobs that apply a module. Its Ready stays True while they run.
+applies:
+  kinds: [TerraformCluster, TerraformMachinePool]
+  # These are not True from an edit, or a new join token, until its apply has succeeded.
+  conditions: [InputsApplied, ApplyJobSucceeded]
+  running: {type: InputsApplied, reason: ApplyRunning}
+  # The last apply has failed, or has stopped before a plan that needs an approval. Only the status False counts.
+  failed:
+  - {type: ApplyJobSucceeded}
+  # No apply can start.
+  blocked:
+  - {type: DependenciesReady, reason: VariablesSourceNotFound}
+  - {type: DependenciesReady, reason: VariablesInvalid}
+
+# Kinds whose objects stay as a record of the past, with the values of status.phase in which they still matter.
+currentPhases:
+  TerraformPlan: [Pending, Approved]
+
+# Messages of Warning Events that report no problem.
+harmlessEvents:
+- "Reconciling: False/Reconciled" # Terraform, after each apply
+
 # Conditions that may be open on an object that is in order. Without a reason, any will do.
 harmlessConditions:
 - {type: AgentConnected}           # KubeVirt: the guest agent is optional
@@ -101,11 +123,12 @@ harmlessConditions:
 - {type: AvailableForProvisioning} # BareMetalHost: False once a machine has it
 - {type: Healthy, reason: Unknown} # BareMetalHost: not every BMC reports its health
 - {type: BastionHostReady, reason: Deleted} # AWS: stays False after the bastion is disabled
-- {type: AutoscalingActive, reason: AutoscalingDisabled} # Terraform, like the next four
+- {type: AutoscalingActive, reason: AutoscalingDisabled} # Terraform, like the next five
 - {type: DeletionBlocked, reason: NotBlocked}
 - {type: DriftDetected, reason: NoDrift}
 - {type: DriftDetected, reason: DriftNotChecked}
 - {type: DriftJobSucceeded, reason: DriftNotChecked}
+- {type: Reconciling, reason: InputsNotApplied} # It repeats InputsApplied.
 
 # Machine pools that set status.infrastructureMachineKind, but create no machines of that kind.
 announceAbsentMachines:

@@ -12,7 +12,8 @@ import (
 
 // requirementsFile is requirements.yaml: what a new machine needs besides its templates.
 type requirementsFile struct {
-	Content []contentSource `json:"content"`
+	Content   []contentSource `json:"content"`
+	Variables variablesFrom   `json:"variables"`
 	// Surges is keyed by the kind of a control plane, and Claims by the kind of a machine template.
 	Surges map[string]Surge  `json:"surges"`
 	Claims map[string]Claims `json:"claims"`

@@ -47,6 +47,14 @@ content:
   references:
   - {field: bootstrap.dataSecretName, kind: Secret}
 
+# captf-io/cluster-api-provider-terraform v0.2.3, internal/controllers/shared/variables.go
+variables:
+  applied: [TerraformMachinePool, TerraformMachinePoolTemplate, TerraformCluster, TerraformClusterTemplate]
+  readOnce: [TerraformMachine, TerraformMachineTemplate]
+  field: variablesFrom
+  references: {configMapRef: ConfigMap, secretRef: Secret}
+  label: captf.io/variables
+
 # Each of these control planes creates a machine before it deletes one, unless a field has the value.
 surges:
   KubeadmControlPlane: {fields: [rollout.strategy.rollingUpdate.maxSurge, rolloutStrategy.rollingUpdate.maxSurge], value: "0"}

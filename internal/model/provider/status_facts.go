@@ -133,9 +133,18 @@ func IsErrorOfBlockingUpdate(kind, message string) bool {
 
 // IsHarmlessCondition reports whether a provider's condition says nothing about health.
 func IsHarmlessCondition(typ, reason string) bool {
-	return slices.ContainsFunc(statusFacts().HarmlessConditions, func(c harmlessCondition) bool {
-		return c.Type == typ && (c.Reason == "" || c.Reason == reason)
-	})
+	return anyPatternMatches(statusFacts().HarmlessConditions, typ, reason)
+}
+
+// IsHarmlessEvent reports whether the message of a Warning Event reports no problem.
+func IsHarmlessEvent(message string) bool {
+	return slices.Contains(statusFacts().HarmlessEvents, message)
+}
+
+// IsPastRecord reports whether an object with this status.phase only records something that is over.
+func IsPastRecord(kind, phase string) bool {
+	current, keepsRecords := statusFacts().CurrentPhases[kind]
+	return keepsRecords && !slices.Contains(current, phase)
 }
 
 // AnnouncesAbsentMachines reports whether a kind of machine pool makes Cluster API count Machines that never exist.
@@ -143,9 +152,18 @@ func AnnouncesAbsentMachines(kind string) bool {
 	return slices.Contains(statusFacts().AnnounceAbsentMachines, kind)
 }
 
-type harmlessCondition struct {
+// conditionPattern without a Reason matches every condition of its type.
+type conditionPattern struct {
 	Type   string `json:"type"`
 	Reason string `json:"reason"`
+}
+
+func (p conditionPattern) matches(typ, reason string) bool {
+	return p.Type == typ && (p.Reason == "" || p.Reason == reason)
+}
+
+func anyPatternMatches(patterns []conditionPattern, typ, reason string) bool {
+	return slices.ContainsFunc(patterns, func(p conditionPattern) bool { return p.matches(typ, reason) })
 }
 
 // statusFile is links.yaml, which says how to interpret the status of providers' objects.
@@ -168,7 +186,10 @@ type statusFile struct {
 	BootConditions      []string                    `json:"bootConditions"`
 	BootLeadMinutes     map[string]int              `json:"bootLeadMinutes"`
 	DefaultDeployments  []defaultDeployment         `json:"defaultDeployments"`
-	HarmlessConditions  []harmlessCondition         `json:"harmlessConditions"`
+	HarmlessConditions  []conditionPattern          `json:"harmlessConditions"`
+	HarmlessEvents      []string                    `json:"harmlessEvents"`
+	CurrentPhases       map[string][]string         `json:"currentPhases"`
+	Applies             applyFacts                  `json:"applies"`
 
 	AnnounceAbsentMachines []string `json:"announceAbsentMachines"`
 }

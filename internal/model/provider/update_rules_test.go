@@ -102,7 +102,23 @@ var updateRules = map[string][]string{
 	"TinkerbellMachineTemplate v1beta1":   {"refused <|hardwareAffinity: {}>", "accepted <|bootOptions: {}>"},
 	"TinkerbellMachine v1beta1":           {"refused hardwareName: <a|b>", "doubted <|hardwareName: a>"},
 
-	"TerraformCluster v1alpha1":         {"refused controlPlaneEndpoint: {host: a, port: <1|2>}", "doubted <|controlPlaneEndpoint: {host: a, port: 1}>"},
+	"TerraformCluster v1alpha1": {
+		"refused controlPlaneEndpoint: {host: a, port: <1|2>}", "doubted <|controlPlaneEndpoint: {host: a, port: 1}>",
+		"refused <identityRef: {name: a}|>", "refused <|variables: {cluster_network: a}>", "accepted <|variables: {replicas: 1}>",
+		"refused <|jobs: {env: [{name: TF_LOG}]}>", "refused <|defaults: {jobs: {env: [{name: HOME}]}}>",
+		"refused <|defaults: {jobs: {activeDeadlineSeconds: 300}}>", "refused <|defaults: {jobs: {lockTimeoutSeconds: 3600}}>",
+		"refused <|defaults: {jobs: {securityContext: {runAsUser: 0}}}>", "refused <|defaults: {jobs: {podSecurityContext: {runAsUser: 0}}}>",
+	},
+	"TerraformMachinePool v1alpha1": {
+		"refused providerID: <a|b>", "refused providerIDList: [a, <b|c>]", "doubted <|providerID: a>", "accepted <providerIDList: [a]|>",
+		"refused <|variables: {replicas: 1}>", "refused <|variables: {captf_tags: {a: b}}>", "refused <|variables: {count: 1}>",
+		"accepted <|variables: {machine_name: a}>", "refused <|jobs: {env: [{name: KUBE_CONFIG}]}>", "accepted <|jobs: {env: [{name: HOME_REGION}]}>",
+		"refused jobs: {activeDeadlineSeconds: <301|300>}", "accepted jobs: {activeDeadlineSeconds: <301|300>, lockTimeoutSeconds: 60}",
+		"refused jobs: {activeDeadlineSeconds: 600, lockTimeoutSeconds: <60|600>}", "refused jobs: {lockTimeoutSeconds: <3599|3600>}",
+		"accepted jobs: {activeDeadlineSeconds: 7200, lockTimeoutSeconds: <60|3600>}",
+		"refused jobs: {securityContext: {runAsUser: <1|0>}}", "refused jobs: {podSecurityContext: {runAsNonRoot: <true|false>}}",
+		"refused jobs: {securityContext: {<|capabilities: {add: [NET_ADMIN]}>}}", "accepted jobs: {securityContext: {<|capabilities: {drop: [ALL]}>}}",
+	},
 	"TerraformClusterTemplate v1alpha1": {"refused source: {image: <a|b>}", "accepted jobs: {resources: {limits: {memory: <1Gi|1024Mi>}}}"},
 	"TerraformMachine v1alpha1":         {"refused variables: {<|spot: false>}", "accepted drift: {intervalSeconds: <60|120>}"},
 

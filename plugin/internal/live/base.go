@@ -10,6 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/access"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/modulevars"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -160,11 +162,19 @@ func absentAPINote(kind source.Resource) model.NotEvaluated {
 func comparedByName(desired *model.Snapshot, machineKinds kinds.Set) []model.Reference {
 	var out []model.Reference
 	related := kinds.NewIndirectInputs(desired.All())
+	isVariableSource := map[model.Reference]bool{}
+	for _, object := range desired.All() {
+		for _, source := range provider.AppliedVariableSources(object) {
+			isVariableSource[source.Holder(object.Namespace)] = true
+		}
+	}
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
 		case kinds.IsMachineAPIGroup(gk.Group): // These are listed, or read because a pool refers to them.
 		case manifest.IsUnit(object): // Connection.State reads Kustomizations, HelmReleases and Applications.
 		case gk == manifest.Secret: // Its values are never read.
+		case gk == manifest.ConfigMap && modulevars.HasLabel(object), isVariableSource[object.Reference()]:
+			out = append(out, object.Reference())
 		case gk == InputProviderKind, kinds.AnyHasKind(machineKinds, gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
 		case related.WhyMachineRelated(object.Reference(), kinds.SecretOf(object)) != "":

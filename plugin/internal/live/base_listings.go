@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/modulevars"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -50,6 +51,9 @@ func (n *listNeeds) add(o *model.Object) {
 		n.addHostedCluster(o.Namespace, o.Get("spec", "clusterName").Text())
 	case gk == nodepool.HostedClusterKind:
 		n.addHostedCluster(o.Namespace, o.Name)
+	case gk == nodepool.ConfigMapKind && modulevars.HasLabel(o): // The pools that read it may be delivered separately.
+		n.hasClusterAPI = true
+		n.clusterNamespaces = append(n.clusterNamespaces, o.Namespace)
 	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
 		n.hasNodeConfig = true
 		n.hostedNamespaces = append(n.hostedNamespaces, o.Namespace)

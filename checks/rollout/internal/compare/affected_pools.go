@@ -104,9 +104,9 @@ func (m *assessment) addAffectedMachinePools() {
 }
 
 // editsPoolDependency reports whether the change edits the cluster settings that a MachinePool
-// inherits, or a bootstrap configuration or user data whose edits replace its machines.
+// inherits, the variables of its module, or a bootstrap configuration or user data whose edits replace its machines.
 func (m *assessment) editsPoolDependency(o *model.Object) bool {
-	if isEdited(m.clusterSettings(m.oldStore, o), m.clusterSettings(m.newStore, o)) || len(m.userDataEdits(o)) > 0 {
+	if isEdited(m.clusterSettings(m.oldStore, o), m.clusterSettings(m.newStore, o)) || len(m.userDataEdits(o))+len(m.variableEdits(o)) > 0 {
 		return true
 	}
 	editsConfig := isEdited(m.oldStore.resolve(o, bootstrapPath...), m.newStore.resolve(o, bootstrapPath...))

@@ -70,6 +70,7 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 	result := check(newChange(m))
 	result.NotEvaluated = append(result.NotEvaluated, m.danglingReferenceNotes()...)
 	result.NotEvaluated = append(result.NotEvaluated, m.uncomparedUserDataNotes()...)
+	result.NotEvaluated = append(result.NotEvaluated, m.uncomparedVariableNotes()...)
 	for _, o := range in.Removed {
 		p := m.removedPool(o)
 		m.addDependenciesAndSize(p)

@@ -21,6 +21,9 @@ func (m *assessment) poolDependencies(p *pool) []model.Reference {
 		for _, e := range m.userDataEdits(p.new) {
 			refs = append(refs, e.source.Reference())
 		}
+		for _, e := range m.variableEdits(p.new) {
+			refs = append(refs, e.source.Reference())
+		}
 	}
 	for _, store := range []*objectStore{m.newStore, m.oldStore} {
 		cluster := store.find(model.ClusterKind, p.Namespace, p.Cluster)

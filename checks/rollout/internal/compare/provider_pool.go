@@ -44,6 +44,7 @@ func (m *assessment) compareMachinePool(p *pool) outcome {
 		c.description = genericMachinePool() // the provider's rules would treat the missing object as empty
 	}
 	result := m.withUserDataEdits(m.compareWithProvider(p, c), p)
+	result = m.withVariableEdits(result, p)
 	if result.rolls == No && newBootstrap != nil && newBootstrap.Kind == "NodeadmConfig" && c.description.FollowsBootstrapConfig(c.new.Object) {
 		result = m.withServiceCIDR(result, p)
 	}

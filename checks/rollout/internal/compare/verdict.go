@@ -159,6 +159,7 @@ type Cause struct {
 	// OnlyWhiteSpace is true if the old and the new text have the same words.
 	OnlyWhiteSpace bool `json:"-"`
 	// UserData is the Secret that Path is in, or the object that makes it, if the cause is an edit of user data.
+	// It is also set for a ConfigMap or Secret with the variables of a Terraform module.
 	UserData model.Reference `json:"-"`
 	// PatchEdits are set if Path leads to a Talos patch. Only reports show them, and no digest covers them.
 	PatchEdits []wording.Edit `json:"-"`

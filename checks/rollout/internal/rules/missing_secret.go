@@ -19,11 +19,13 @@ var missingSecret = Rule{Meta: model.Meta{
 	Title: "The bootstrap configuration reads a Secret, ConfigMap or key that is missing",
 	Why: "The bootstrap provider reads the referenced Secrets and ConfigMaps each time it prepares a new machine. " +
 		"If one of them is deleted or lacks the referenced key, the existing machines keep running, but the pool cannot scale up or replace any machine. " +
+		"The Terraform provider likewise applies no module while a source in `variablesFrom` is missing or lacks the label `captf.io/variables=true`, unless the source is optional. " +
+		"Its pools then get no new join token. " +
 		"Removing the pull secret of a HostedCluster stops its NodePools too, and gets a warning. " +
 		"A SealedSecret or ExternalSecret counts as the Secret that it creates. " +
 		"If your manifests contain the Secret neither before nor after the change, the rule reports nothing, because something else may create that Secret.",
 	Fix:    "Keep the Secret and its key until no pool reads them, or correct the reference in the bootstrap configuration.",
-	Source: "the bootstrap controllers of kubeadm, RKE2, k3s, k0smotron and EKS",
+	Source: "the bootstrap controllers of kubeadm, RKE2, k3s, k0smotron and EKS, and the controllers of the Terraform provider",
 	Fails:  sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("config")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
 	Passes: sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
@@ -31,6 +33,8 @@ var missingSecret = Rule{Meta: model.Meta{
 	if len(s.before)+len(s.after) == 0 {
 		return
 	}
+
+	s.reportLostVariables(out)
 
 	var removed []missingContent
 	for p := range change.AffectedPools() {

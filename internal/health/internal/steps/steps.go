@@ -135,6 +135,7 @@ func findUnmet(in *Input) UnmetList {
 	found = appendObserved(in, found, machineProvisioning(in, prerequisite))
 	found = appendObserved(in, found, poolAwaitsCluster(in, prerequisite, found))
 	found = appendObserved(in, found, poolBootstrapData(in, found))
+	found = appendObserved(in, found, failedApply(in))
 	found = appendObserved(in, found, instancesWithoutNodes(in, found))
 	found = appendObserved(in, found, staleReplicaCount(in, found))
 	found = appendObserved(in, found, wrongKubelets(in))

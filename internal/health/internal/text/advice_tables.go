@@ -29,7 +29,7 @@ var stepAdvice = map[steps.Step]string{
 	steps.InitializeControlPlane: "no worker starts before the control plane is initialized: check the control plane and its provider's logs" + logsPlaceholder,
 	steps.CreateMachine:          "no Machine can be created: check the templates that the pool names, and the logs of its controller" + logsPlaceholder,
 	steps.BootstrapData:          "the machine is waiting for bootstrap data: check its bootstrap config and the bootstrap provider's logs" + logsPlaceholder,
-	steps.CreateInstance:         "the provider has not provisioned the machine: check the infrastructure object and the provider's logs" + logsPlaceholder,
+	steps.CreateInstance:         unprovisionedPlaceholder + ": check the infrastructure object and the provider's logs" + logsPlaceholder,
 	steps.ServePayload:           "new machines cannot boot without the payload: fix what the condition reports",
 	steps.FetchIgnition:          "check the instances' console logs, then DNS, routes, firewalls and proxies between them and the ignition endpoint",
 	steps.JoinNode:               "the machine has no healthy node: check the console and kubelet logs on " + hostPlaceholder,

@@ -37,6 +37,8 @@ const (
 	deletionCaution = placeholderMark + "{deletion caution}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
 	raiseStartupPlaceholder = placeholderMark + "{raise startup}"
+	// unprovisionedPlaceholder says what the provider has not made ready.
+	unprovisionedPlaceholder = placeholderMark + "{unprovisioned}"
 	// quorumPlaceholder names a lost quorum among the causes, if the pool runs etcd.
 	quorumPlaceholder = placeholderMark + "{quorum}"
 )
@@ -59,11 +61,20 @@ func expandPlaceholders(t *tree.Tree, unmet steps.Unmet, advice string) string {
 	})
 	expand(raiseStartupPlaceholder, func() string { return raiseStartupTimeout(t, unmet.Object) })
 	expand(quorumPlaceholder, func() string { return lostQuorumClause(t) })
+	expand(unprovisionedPlaceholder, func() string { return whatIsUnprovisioned(t, unmet.Object) })
 	expand(hostPlaceholder, func() string { return hostOf(unmet.Object) })
 	expand(nodePlaceholder, func() string { return nodeSelector(unmet.Object) })
 	expand(timeoutHint, func() string { return adviceOnTimeout(t, unmet, namesOperatorBudget(unmet)) })
 	expand(deletionCaution, func() string { return cautionBeforeDeleting(t, unmet.Object) })
 	return advice
+}
+
+// whatIsUnprovisioned speaks of no machine if the provider reports on a whole pool, whose instances may all be running.
+func whatIsUnprovisioned(t *tree.Tree, o *tree.Object) string {
+	if t.ProviderReplacesInstances() && t.IsPoolLevel(o) {
+		return "the provider does not report the pool as ready"
+	}
+	return "the provider has not provisioned the machine"
 }
 
 func cautionBeforeDeleting(t *tree.Tree, o *tree.Object) string {

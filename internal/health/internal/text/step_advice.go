@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
@@ -63,6 +64,8 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 		return unmet.Remedy
 	case adviceForMembersWithoutPods(t, unmet) != "":
 		return adviceForMembersWithoutPods(t, unmet)
+	case unmet.Condition.ApplyState() >= provider.ApplyBlocked:
+		return adviceForFailedApply(t, unmet)
 	case unmet.SpecialCase == steps.NoSpecialCase && unmet.Step == steps.Drain:
 		return adviceForDrain(conditions.ParseDrainMessage(unmet.Condition.Message))
 	case unmet.SpecialCase == steps.UnhealthyControlPlaneMember:

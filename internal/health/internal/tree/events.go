@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
@@ -35,7 +36,8 @@ func isEvent(kind model.GroupKind) bool {
 	return kind == EventKind || kind == model.GroupKind{Group: "events.k8s.io", Kind: "Event"}
 }
 
-// IsRoutineEvent reports whether an Event cannot explain a problem: it is not a warning, or is about a Pod.
+// IsRoutineEvent reports whether an Event cannot explain a problem: it is not a warning, is about a Pod, or
+// is known to be harmless.
 func IsRoutineEvent(o *model.Object) bool {
 	if o.Kind != "Event" || !isEvent(o.GroupKind()) {
 		return false
@@ -43,7 +45,11 @@ func IsRoutineEvent(o *model.Object) bool {
 	if o.Find("reason").Text() == MarkedUnhealthy {
 		return false
 	}
-	return !isWarning(o) || regarding(o).Find("kind").Text() == "Pod"
+	return !isWarning(o) || regarding(o).Find("kind").Text() == "Pod" || provider.IsHarmlessEvent(messageOf(o))
+}
+
+func messageOf(event *model.Object) string {
+	return cmp.Or(event.Find("message").Text(), event.Find("note").Text())
 }
 
 func isWarning(event *model.Object) bool { return event.Find("type").Text() == "Warning" }
@@ -156,7 +162,7 @@ func readEvent(e *model.Object) Event {
 		Name:      regarding(e).Find("name").Text(),
 		Count:     max(count, olderCount, seriesCount),
 		Reason:    e.Find("reason").Text(),
-		Message:   cmp.Or(e.Find("message").Text(), e.Find("note").Text()),
+		Message:   messageOf(e),
 		FirstSeen: timestamps.Earliest(created, happened, e.Find("firstTimestamp").Time(), e.Find("deprecatedFirstTimestamp").Time()),
 		LastSeen: timestamps.Latest(created, happened, e.Find("lastTimestamp").Time(), e.Find("deprecatedLastTimestamp").Time(),
 			e.Find("series", "lastObservedTime").Time()),

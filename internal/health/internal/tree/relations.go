@@ -60,6 +60,8 @@ func (r *Relations) add(kind model.GroupKind, o *model.Object) {
 		r.healthChecks[key] = append(r.healthChecks[key], o)
 	case kind.Group == "", kind.Group == wellknown.ClusterAPIGroup:
 		// Core kinds cannot explain a problem, and Cluster API's are linked by the caller.
+	case provider.IsPastRecord(kind.Kind, o.Find("status", "phase").Text()):
+		// A superseded TerraformPlan, for example, keeps Approved=False for ever.
 	case kind == model.DeploymentKind:
 		r.addController(o)
 		r.addOwned(o)

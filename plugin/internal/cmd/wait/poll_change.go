@@ -45,7 +45,8 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		return p, isAffected && isApplied(change)
 	})
 	passedOn, err := r.tracer.Trace(ctx, propagation.Input{
-		Snapshot: observed.Snapshot, Now: now, Pools: appliedPools, FullySelected: applied.ClustersLackingPools, Fetch: r.fetch,
+		Snapshot: observed.Snapshot, Now: now, Pools: appliedPools, FullySelected: applied.ClustersLackingPools,
+		Edited: applied.Edited, Fetch: r.fetch,
 	})
 	if err != nil {
 		return nil, err

@@ -130,7 +130,8 @@ func (s *manifestCollector) includeStandalonePool(ref model.Reference, pool roll
 		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
 	})
 	if len(s.excerpts) > 0 && s.base != nil { // Without a base, nothing is edited.
-		s.excerpts[0].supplements = append(s.excerpts[0].supplements, userDataSupplements(pool)...)
+		s.excerpts[0].supplements = append(s.excerpts[0].supplements, s.userDataSupplements(pool)...)
+		s.includeEditedVariables(pool)
 	}
 	if !strings.HasSuffix(pool.Kind, "MachinePool") {
 		return

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -27,6 +28,8 @@ type objectExaminer struct {
 	reviews map[*apply.Outcome]definitionReview
 	// dependencies caches the dependencies of each management cluster, by its index in mgmtResults.
 	dependencies manifest.Memo[int, dependencies]
+	// variableReaders caches the objects that name ConfigMaps and Secrets in variablesFrom.
+	variableReaders manifest.Memo[*pipeline.Scope, variableReaders]
 }
 
 // fillInFacts adds what ties a changed object to machines. For an edited machine template, these are its role,
@@ -70,6 +73,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	if c.hazard == "" {
 		c.hazard, c.hazardousLabels = clusterSelectionHazard(c, f.relations.poolSets), editedSelectionLabels(c)
 	}
+	f.accountForVariables(c, mgmt)
 
 	// The other facts are costly, and no rule reads them for these objects.
 	hasOwnVerdict := c.coverage == ownVerdict // as a pool has

@@ -32,7 +32,6 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 		m.addBootstrapTriggers(o)
 	case p.Kind == "MachinePool":
 		m.addMachinePoolTriggers(o)
-		m.addBootstrapTriggers(o)
 	default:
 		m.addControlPlaneTriggers(o)
 	}
@@ -58,13 +57,22 @@ func (m *manifestFacts) addMachineDeploymentTriggers(o *model.Object) {
 // addMachinePoolTriggers includes fields of the provider's object, such as an AWSMachinePool. Unlike a machine
 // template, that object is edited in place.
 func (m *manifestFacts) addMachinePoolTriggers(o *model.Object) {
-	m.triggers = []string{"spec.template.spec.version, spec.template.spec.bootstrap, spec.template.spec.infrastructureRef"}
 	infra := o.Find("spec", "template", "spec").Find("infrastructureRef")
 	gk, name := model.RefKind(infra), infra.Find("name").Text()
+	m.getOrNoteMissing(gk, o.Namespace, name)
+	if provider.ReportsApplies(gk.Kind) { // Only new instances get new bootstrap data.
+		m.triggers = []string{
+			"spec.template.spec.version, spec.template.spec.infrastructureRef",
+			gk.Kind + " " + name + ", depending on its module: spec.source, spec.variables, and the content that spec.variablesFrom names",
+		}
+		return
+	}
+
+	m.triggers = []string{"spec.template.spec.version, spec.template.spec.bootstrap, spec.template.spec.infrastructureRef"}
 	if fields := rollingFields(provider.MachinePool(gk.Group, gk.Kind)); len(fields) > 0 {
 		m.triggers = append(m.triggers, gk.Kind+" "+name+": "+strings.Join(fields, ", "))
 	}
-	m.getOrNoteMissing(gk, o.Namespace, name)
+	m.addBootstrapTriggers(o)
 }
 
 func (m *manifestFacts) addBootstrapTriggers(o *model.Object) {

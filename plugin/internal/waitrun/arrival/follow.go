@@ -72,7 +72,11 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 		return Result{}, err
 	}
 
+	p.result.Edited = map[model.Reference]bool{}
 	for _, pool := range f.plan.Pools {
+		for _, e := range pool.edits {
+			p.result.Edited[e.ref] = true
+		}
 		for _, livePool := range live[pool] {
 			f.everSeen[pool] = true
 			ref := livePool.Reference()
@@ -116,6 +120,8 @@ type Result struct {
 	Absent map[model.Reference]propagation.Delay
 	// ClustersLackingPools have received the change, but have not yet created one of its pools.
 	ClustersLackingPools []*model.Object
+	// Edited are the objects whose edits concern the pools.
+	Edited map[model.Reference]bool
 	// AlreadyDeleted are the pools that the change deletes, and that no poll has seen.
 	AlreadyDeleted []*Pool
 	// RolledBack has a line for each object that had the change, and was given earlier values again.

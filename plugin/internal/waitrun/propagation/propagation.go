@@ -36,6 +36,8 @@ type Input struct {
 	FullySelected []*model.Object
 	// PartlySelected are the Clusters of which the user has selected only some pools.
 	PartlySelected []*model.Object
+	// Edited are the objects that the awaited change edits, if the user has named a change.
+	Edited map[model.Reference]bool
 	// NeedsPool is true if a fully selected Cluster without pools is waited for until it has one.
 	NeedsPool bool
 	Fetch     Fetch
@@ -43,7 +45,8 @@ type Input struct {
 
 // Result has the edits that have not arrived.
 type Result struct {
-	// Pools has the delays of existing pools. Clusters has those of pools that are yet to be created.
+	// Pools has the delays of existing pools. Clusters has those of pools that are yet to be created, and of a
+	// Cluster's infrastructure.
 	Pools, Clusters map[model.Reference]Delay
 	// Inputs are the objects through which an edit can reach the pools.
 	Inputs []*model.Object
@@ -107,6 +110,9 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 		return Result{}, err
 	}
 	if err := current.traceMissingPools(ctx); err != nil {
+		return Result{}, err
+	}
+	if err := current.traceClusterApplies(ctx); err != nil {
 		return Result{}, err
 	}
 	current.result.Inputs = current.inputs()
