@@ -49,8 +49,9 @@ func (c *objectChange) mayDisruptMore(setting string) bool {
 	case "consolidateAfter":
 		return !waitsAtLeastAsLong(old, changed)
 	case "consolidationPolicy":
-		staysDefault := isDefaultConsolidation(old) && isDefaultConsolidation(changed)
-		return changed.Text() != "WhenEmpty" && !staysDefault // Every policy removes empty nodes.
+		// Balanced approves only some of the default policy's consolidations.
+		staysWithinDefault := isDefaultConsolidation(old) && (isDefaultConsolidation(changed) || changed.Text() == "Balanced")
+		return changed.Text() != "WhenEmpty" && !staysWithinDefault // Every policy removes empty nodes.
 	case "budgets":
 		return !keepsBudgets(old, changed)
 	}
@@ -78,7 +79,7 @@ type disruptionBudget struct {
 	nodes string
 	// schedule and duration are empty if the budget is always active.
 	schedule, duration string
-	// reasons is absent if the budget applies to all of them.
+	// reasons is absent if the budget has defaultBudgetReasons.
 	reasons model.Value
 }
 
@@ -150,11 +151,20 @@ func (b disruptionBudget) isActiveDuring(other disruptionBudget) bool {
 	return b.schedule == other.schedule && lastsAsLong
 }
 
-func (b disruptionBudget) hasReasonsOf(other disruptionBudget) bool {
+// defaultBudgetReasons were all reasons until Karpenter v1.16 added Unhealthy, which a budget must name to limit repairs.
+var defaultBudgetReasons = []string{"Empty", "Drifted", "Underutilized"}
+
+func (b disruptionBudget) reasonNames() []string {
 	if !b.reasons.Exists() {
-		return true
+		return defaultBudgetReasons
 	}
-	own := lists.Set(lists.Map(b.reasons.Items(), model.Value.Text))
-	required := other.reasons.Items()
-	return len(required) > 0 && !slices.ContainsFunc(required, func(reason model.Value) bool { return !own[reason.Text()] })
+	return lists.Map(b.reasons.Items(), model.Value.Text)
+}
+
+func (b disruptionBudget) hasReasonsOf(other disruptionBudget) bool {
+	if other.reasons.Exists() && !other.reasons.IsList() {
+		return false // A variable may stand for any reasons.
+	}
+	own := lists.Set(b.reasonNames())
+	return !slices.ContainsFunc(other.reasonNames(), func(reason string) bool { return !own[reason] })
 }

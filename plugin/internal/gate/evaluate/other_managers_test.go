@@ -66,6 +66,9 @@ func TestKarpenterDisruptsLessOften(t *testing.T) {
 
 		{"only empty nodes", disruption(""), disruption("consolidationPolicy: WhenEmpty"), true},
 		{"the default policy is written", disruption(""), disruption("consolidationPolicy: WhenEmptyOrUnderutilized"), true},
+		{"balanced instead of the default", disruption(""), disruption("consolidationPolicy: Balanced"), true},
+		{"the default instead of balanced", disruption("consolidationPolicy: Balanced"), disruption(""), false},
+		{"balanced instead of empty nodes", disruption("consolidationPolicy: WhenEmpty"), disruption("consolidationPolicy: Balanced"), false},
 		{"underutilized nodes too", disruption("consolidationPolicy: WhenEmpty"), disruption(""), false},
 		{"an unknown setting", disruption(""), disruption("later: true"), false},
 
@@ -89,6 +92,8 @@ func TestKarpenterDisruptsLessOften(t *testing.T) {
 		{"a budget gets a schedule", budgets("{nodes: '0'}"), budgets(officeHours), false},
 		{"a further reason", budgets("{nodes: '0', reasons: [Empty]}"), budgets("{nodes: '0', reasons: [Drifted, Empty]}"), true},
 		{"a reason is removed", budgets("{nodes: '0', reasons: [Drifted, Empty]}"), budgets("{nodes: '0', reasons: [Empty]}"), false},
+		{"the default reasons omit repairs", budgets("{nodes: '0', reasons: [Unhealthy]}"), budgets("{nodes: '0'}"), false},
+		{"repairs beside the default reasons", budgets("{nodes: '0'}"), budgets("{nodes: '0', reasons: [Empty, Drifted, Underutilized, Unhealthy]}"), true},
 		{"a first reason", budgets("{nodes: '0'}"), budgets("{nodes: '0', reasons: [Empty]}"), false},
 		{"an empty list of reasons", budgets("{nodes: '0'}"), budgets("{nodes: '0', reasons: []}"), false},
 
