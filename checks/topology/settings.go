@@ -2,9 +2,14 @@ package topology
 
 import (
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Profile selects the version of Cluster API's rules for pins, which are worker pools' own versions.
@@ -38,7 +43,7 @@ const (
 	PreflightGate = "MachineSetPreflightChecks"
 )
 
-// knownGates lists all of Cluster API's gates, so that typos are noticed and a controller's whole flag
+// knownGates lists the gates of Cluster API up to v1.15, so that typos are noticed and a controller's whole flag
 // can be passed.
 var knownGates = []string{
 	PinningGate, TopologyGate, PreflightGate,
@@ -49,7 +54,7 @@ var knownGates = []string{
 // Gates holds the feature gates that are known, by name.
 type Gates map[string]bool
 
-// ParseGates reads "Name=true,Other=false".
+// ParseGates reads "Name=true,Other=false". It accepts a gate that a newer release may have, but no misspelling.
 func ParseGates(s string) (Gates, error) {
 	gates := Gates{}
 	for pair := range strings.SplitSeq(s, ",") {
@@ -57,8 +62,8 @@ func ParseGates(s string) (Gates, error) {
 			continue
 		}
 		name, value, _ := strings.Cut(strings.TrimSpace(pair), "=")
-		if !slices.Contains(knownGates, name) {
-			return nil, fmt.Errorf("unknown feature gate %q: Cluster API has %s", name, strings.Join(knownGates, ", "))
+		if err := checkGateName(name); err != nil {
+			return nil, err
 		}
 		on, err := strconv.ParseBool(value)
 		if err != nil {
@@ -67,6 +72,30 @@ func ParseGates(s string) (Gates, error) {
 		gates[name] = on
 	}
 	return gates, nil
+}
+
+var gateNamePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
+
+func checkGateName(name string) error {
+	if slices.Contains(knownGates, name) {
+		return nil
+	}
+	lowerCase := lists.Map(knownGates, strings.ToLower)
+	if meant, misspelt := model.ClosestWord(strings.ToLower(name), lowerCase); misspelt {
+		return fmt.Errorf("unknown feature gate %q: write %s if you meant that", name, knownGates[slices.Index(lowerCase, meant)])
+	}
+	if !gateNamePattern.MatchString(name) {
+		return fmt.Errorf("unknown feature gate %q: Cluster API has %s", name, strings.Join(knownGates, ", "))
+	}
+	return nil
+}
+
+// Warnings has a sentence for each gate that is not known.
+func (g Gates) Warnings() []string {
+	return lists.FilterMap(slices.Sorted(maps.Keys(g)), func(name string) (string, bool) {
+		warning := "the plugin does not know the feature gate " + name + ", and ignores it: check that it does not change which edits replace machines"
+		return warning, !slices.Contains(knownGates, name)
+	})
 }
 
 // state returns whether a gate is on, if that is known. AllAlpha applies to the two topology gates,

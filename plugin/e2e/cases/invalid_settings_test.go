@@ -40,7 +40,7 @@ var invalidSettings = []invalidSetting{
 	{name: "a glob of unrelated", valid: "unrelated: ['{a,b}']\n", invalid: "unrelated: ['{a,b']\n", wantError: config.FileName + `:2:13: "{a,b" in unrelated`},
 	{name: "a glob of ignorePaths", invalid: "ignorePaths: ['docs[']\n", wantError: "in ignorePaths is not a valid glob"},
 	{name: "a glob of fetchAllow", invalid: "fetchAllow: ['[a.example.com']\n", wantError: "in fetchAllow is not a valid glob"},
-	{name: "an unknown feature gate", invalid: "featureGates: {NoSuchGate: true}\n", wantError: "unknown feature gate"},
+	{name: "a misspelt feature gate", invalid: "featureGates: {ClusterTopolgy: true}\n", wantError: "unknown feature gate"},
 	{name: "a name in set", invalid: "set: {no-name: a}\n", wantError: config.FileName + ":2:16: set:"},
 	{name: "a name in set, with --config", invalid: "set: {no-name: a}\n", args: []string{"--config", config.FileName}, wantError: "set:"},
 	{name: "a missing file of setFrom", invalid: "setFrom: [.variables]\n", wantError: "setFrom"},

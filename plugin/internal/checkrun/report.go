@@ -28,10 +28,11 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *check
 	doc.RequireComplete = options.RequireComplete
 	doc.Merge(model.Result{NotEvaluated: slices.Concat(c.notEvaluated, prunedObjectNotes(c))})
 
-	// The log has this warning too, but a pull request shows only the report.
+	// The log has these warnings too, but a pull request shows only the report.
 	if problem := req.Policy.baseProblem; problem != "" {
 		doc.Notes = append(doc.Notes, problem)
 	}
+	doc.Notes = append(doc.Notes, options.Topology.Gates.Warnings()...)
 
 	doc.Units = reportedUnits(c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))

@@ -42,6 +42,10 @@ func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
 }
 
 func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun.Request {
+	for _, warning := range f.Options().Topology.Gates.Warnings() {
+		fmt.Fprintln(f.Input.ErrOut, "warning: "+warning)
+	}
+
 	input := f.renderInput
 	input.Files = f.Input.FileOptions()
 	input.KeepsMissingPools = f.allFlags.Changed("prune") && !input.Prune
