@@ -108,7 +108,9 @@ func firstAbnormal(in *Input) time.Time {
 	var first time.Time
 	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
-			first = timestamps.Earliest(first, c.Changed)
+			if !mayBeNormalInLaterRelease(o, c) {
+				first = timestamps.Earliest(first, c.Changed)
+			}
 		}
 	}
 	return first

@@ -79,8 +79,8 @@ func readDatedConditions(in *Input) datedConditions {
 				// A failed validation has its own time limit.
 			case role == conditions.ProviderDefined && in.Tree.MachineJoinedSince(c.Changed):
 				// It keeps no machine from joining.
-			case role == conditions.ProviderDefined && o.Group() == wellknown.ClusterAPIGroup && !suggestsProblem(c):
-				// A later release of Cluster API may have added the type, and False may be its normal status.
+			case mayBeNormalInLaterRelease(o, c):
+				// It shows neither work nor a problem.
 			default:
 				dated.showProblem = true
 			}
@@ -89,9 +89,12 @@ func readDatedConditions(in *Input) datedConditions {
 	return dated
 }
 
-func suggestsProblem(c tree.Condition) bool {
-	_, hasLimit := providerConditionLimit(c)
-	return hasLimit
+// mayBeNormalInLaterRelease reports whether one of Cluster API's own objects has a condition of a type that we do
+// not know, and nothing about it suggests work or a problem. False may be the normal status of such a type.
+func mayBeNormalInLaterRelease(o *tree.Object, c tree.Condition) bool {
+	isClusterAPIObject := o.Group() == wellknown.ClusterAPIGroup || o.Kind == "KubeadmControlPlane"
+	_, suggestsProblem := providerConditionLimit(c)
+	return isClusterAPIObject && c.Role() == conditions.ProviderDefined && !suggestsProblem && !conditions.IsActivityType(c)
 }
 
 // runningWorkLimit returns how long a reported update may show no progress. A provider may say nothing
