@@ -83,6 +83,6 @@ func TestBeyondTheTablesOnlyMisspellingsAreUnknown(t *testing.T) {
 		controller := operatorProvider("CoreProvider", "cluster-api", "v1.99.0")
 		return findingsOf(t, "admission/unknown-field", []string{controller, sample.Workers{Spec: name + ": 1"}.YAML()}, nil)
 	}
-	assert.Regexp(t, "^warning .*the newest known release, has no field spec.replica; write replicas", withField("replica"))
+	assert.Regexp(t, "^warning Cluster API v1.15 has no field spec.replica; write replicas", withField("replica"))
 	assert.Empty(t, withField("warmStandby"))
 }

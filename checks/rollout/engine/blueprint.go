@@ -28,6 +28,8 @@ type Blueprint struct {
 	// External is true when the class has patches or variables of extensions, which
 	// cannot be called.
 	External bool
+	// KeepsClassStrategy makes rollout.after work as from Cluster API v1.15 on. Set it before the first use.
+	KeepsClassStrategy bool
 	// hasUnknownVariables is true if runtime extensions define variables that the status does not list.
 	hasUnknownVariables bool
 	// unpatched is the class without its patches, nil if it has none.

@@ -23,6 +23,10 @@ type stubClusterCache struct{ clustercache.ClusterCache }
 // generate tries the fast path for patches (patchSpecs) first, and falls back to Cluster API's patch
 // engine. Each attempt gets a copy of the Cluster, because the generator modifies it.
 func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]string) (*scope.ClusterState, error) {
+	if b.KeepsClassStrategy {
+		cluster = cluster.DeepCopy()
+		inheritClassStrategy(&cluster.Spec.Topology, b.class)
+	}
 	if !b.hasPatches() {
 		return runTopologyGenerator(b.newScope(cluster.DeepCopy()), versions)
 	}

@@ -172,6 +172,16 @@ func TestObstacles(t *testing.T) {
 	}
 }
 
+func TestAwaitedPodThatHasFinished(t *testing.T) {
+	s := newScene("a1", 0, rule("WaitCompleted"), ownedBy("Job"), lastFailed)
+	obstacles := s.forecast().Obstacles
+	require.Len(t, obstacles, 1)
+	assert.Contains(t, obstacles[0].Reason, "until the finished pod")
+
+	s.plan.SkipsCompletedPods = true
+	assert.Empty(t, s.forecast().Obstacles, "from Cluster API v1.15 on")
+}
+
 func TestPoolsShareABudget(t *testing.T) {
 	c := newScene("a1 b1", 1, ownerless).cluster()
 	for _, result := range Forecast(c, Change{Plans: []Plan{{Nodes: c.Nodes[:3]}, {Nodes: c.Nodes[3:]}}}) {

@@ -75,8 +75,8 @@ func awaitedPodObstacle(p *pod) Obstacle {
 	o := Obstacle{Cause: PodAwaited, Outlook: AtRisk, Subject: workloadSubject(p), Pods: []*pod{p}}
 	switch {
 	case p.Finished():
-		// Cluster API waits until the pod is gone, and does not look at its phase.
-		o.Reason = fmt.Sprintf("%s makes the drain wait until the finished pod %s is deleted", source, p)
+		// Before v1.15, Cluster API waits until the pod is gone, and does not look at its phase.
+		o.Reason = fmt.Sprintf("%s makes the drain wait until the finished pod %s is deleted, unless you run Cluster API v1.15 or later", source, p)
 		o.Fix = "delete pod " + p.String() + " once you no longer need its logs, or set ttlSecondsAfterFinished on its Job"
 	case p.RunsToCompletion:
 		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which has not completed", source, workloadName(p))

@@ -22,6 +22,8 @@ type Drainer struct {
 	Kubectl bool
 	// AwaitsEmptyNode is true if such a drain also fails on pods that arrive meanwhile, as that of EKS does.
 	AwaitsEmptyNode bool
+	// SkipsCompletedPods is true from Cluster API v1.15 on, which does not wait for a pod that has finished.
+	SkipsCompletedPods bool
 	// Rules are those in the namespace of the Machines.
 	Rules         []clusterv1.MachineDrainRule
 	ClusterLabels map[string]string
@@ -115,7 +117,7 @@ func (s *selection) add(c *workloadcluster.Cluster, n *workloadcluster.Node, dra
 	for _, p := range n.Pods {
 		name := types.NamespacedName{Namespace: p.Namespace, Name: p.Name}
 		switch {
-		case skipped[name]:
+		case skipped[name], awaited[name] && p.Finished() && drainer.SkipsCompletedPods:
 			continue
 		case p.Terminating():
 			s.terminating = append(s.terminating, p)

@@ -16,6 +16,8 @@ var (
 	// firstWithPinField is the first release whose API has worker version pins, which give a worker
 	// pool its own Kubernetes version.
 	firstWithPinField = version.ParseOrZero("v1.15.0")
+	// firstOfV115 has fields and behaviour that the Cluster API which is compiled into this program lacks.
+	firstOfV115 = version.ParseOrZero("v1.15.0")
 	// firstThatMayHonorPins is the first release whose controller is not assumed to ignore pins.
 	firstThatMayHonorPins = version.ParseOrZero("v1.16.0")
 	// firstWithChains is the first release with chained upgrades, which step through several minors.
@@ -50,6 +52,12 @@ func (r Release) LacksChainedUpgrades() bool { return r.precedes(firstWithChains
 // IgnoresKubeletsOfMachines reports whether a release is known to take a MachineDeployment for upgraded as soon as
 // its Machines have the new spec.version.
 func (r Release) IgnoresKubeletsOfMachines() bool { return r.precedes(firstToCompareKubelets) }
+
+// PrecedesV115 reports whether the release is known to be older than v1.15.
+func (r Release) PrecedesV115() bool { return r.precedes(firstOfV115) }
+
+// IsV115OrLater reports whether the release is known not to be older than v1.15.
+func (r Release) IsV115OrLater() bool { return !r.Version.IsZero() && !r.PrecedesV115() }
 
 func (r Release) precedes(first version.Version) bool {
 	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)

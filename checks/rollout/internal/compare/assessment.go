@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -17,6 +18,7 @@ type assessment struct {
 	// newStore has the input, and also the objects of the base that the input neither replaces nor deletes.
 	oldStore, newStore *objectStore
 	clusterIndex       model.Clusters
+	oldestRelease      install.Release                     // of Cluster API, before or after the change
 	childrenByOwner    map[model.Reference][]*model.Object // the MachineSets and Machines of the base
 	observedPools      map[clusterPoolKey]*model.Object    // the worker pools of the base that topologies generated
 	otherDefinitions   map[*model.Object][]*model.Object   // of each object that is defined several times
@@ -73,6 +75,9 @@ func newAssessment(in Input) *assessment {
 		classUnchangedCache: map[className]bool{},
 		otherDefinitions:    model.ConflictingCopies(in.New, in.Base, Same),
 	}
+	m.oldestRelease, _ = install.CoreReleases(in.Base, in.New)
+	m.oldStore.keepsClassStrategy = m.oldestRelease.IsV115OrLater()
+	m.newStore.keepsClassStrategy = m.oldStore.keepsClassStrategy
 	m.indexObservedPools()
 
 	// Admission comes first, because a refused change replaces no machine.

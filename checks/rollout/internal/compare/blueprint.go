@@ -93,6 +93,9 @@ func (store *objectStore) loadBlueprint(name className) *blueprint {
 		return data
 	})
 	b.err = cmp.Or(b.err, decodeErr) // an undecodable template must not count as missing
+	if b.Blueprint != nil {
+		b.KeepsClassStrategy = store.keepsClassStrategy
+	}
 	return b
 }
 

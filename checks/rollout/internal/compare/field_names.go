@@ -16,10 +16,12 @@ import (
 // struct type.
 type FieldNames map[reflect.Type]map[string]reflect.Type
 
-// Unknown lists the fields of an object that its Go type lacks. It returns nil for kinds that are not
-// Cluster API's own.
+// Unknown lists the fields of an object that its Go type lacks, except those that are known to replace no
+// machine. It returns nil for kinds that are not Cluster API's own.
 func (n FieldNames) Unknown(o *model.Object) []model.Value {
-	return lists.Map(n.UnknownFields(o), func(f UnknownField) model.Value { return f.Value })
+	return lists.FilterMap(n.UnknownFields(o), func(f UnknownField) (model.Value, bool) {
+		return f.Value, !f.IsNewer() || f.name != expressionsField
+	})
 }
 
 // UnknownField is a field that its type does not have.
@@ -27,14 +29,23 @@ type UnknownField struct {
 	model.Value
 	name  string
 	known map[string]reflect.Type
+	// newerName is the field that NewestReadMinor adds to the type, or "".
+	newerName string
 }
+
+// IsNewer reports whether NewestReadMinor has the field.
+func (f UnknownField) IsNewer() bool { return f.newerName != "" && f.name == f.newerName }
 
 // IntendedName returns the known field that this one probably misspells.
 func (f UnknownField) IntendedName() (name string, found bool) {
-	return model.ClosestWord(f.name, slices.Sorted(maps.Keys(f.known)))
+	names := slices.Sorted(maps.Keys(f.known))
+	if f.newerName != "" {
+		names = append(names, f.newerName)
+	}
+	return model.ClosestWord(f.name, names)
 }
 
-// UnknownFields is like Unknown, but its results can suggest the intended name.
+// UnknownFields lists all fields that the Go type lacks. Its results can suggest the intended name.
 func (n FieldNames) UnknownFields(o *model.Object) []UnknownField {
 	if t := engine.TypeOf(o.APIVersion, o.Kind); t != nil {
 		return n.appendUnknown(o.Value, t, nil)
@@ -62,7 +73,7 @@ func (n FieldNames) appendUnknown(v model.Value, t reflect.Type, out []UnknownFi
 			if want, ok := known[key]; ok {
 				out = n.appendUnknown(field, want, out)
 			} else if known != nil {
-				out = append(out, UnknownField{Value: field, name: key, known: known})
+				out = append(out, UnknownField{Value: field, name: key, known: known, newerName: newerFieldOf(t, known)})
 			}
 		}
 	}

@@ -16,6 +16,8 @@ type objectStore struct {
 	layers []*model.Snapshot
 	// overrides replaces the content of single objects, to test the effect of reverting an edit.
 	overrides map[*model.Object]engine.Object
+	// keepsClassStrategy becomes that field of each engine.Blueprint.
+	keepsClassStrategy bool
 	// blueprints caches the ClusterClasses. A missing class is cached as nil.
 	blueprints      map[className]*blueprint
 	blueprintsMutex sync.Mutex
@@ -29,6 +31,7 @@ func newObjectStore(layers ...*model.Snapshot) *objectStore {
 
 func (store *objectStore) withOverride(o *model.Object, data engine.Object) *objectStore {
 	out := newObjectStore(store.layers...)
+	out.keepsClassStrategy = store.keepsClassStrategy
 	out.overrides = maps.Clone(store.overrides)
 	if out.overrides == nil {
 		out.overrides = map[*model.Object]engine.Object{}

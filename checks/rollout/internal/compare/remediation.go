@@ -13,9 +13,10 @@ import (
 )
 
 // RemediationTrigger is a value in a manifest that makes a MachineHealthCheck replace healthy machines,
-// although no template changes. There are two kinds:
+// although no template changes. There are three kinds:
 //
 //   - a normal condition that is listed as unhealthy, such as {type: Ready, status: "True"};
+//   - an expression in unhealthyExpressions that is true for a healthy machine;
 //   - the RemediateAnnotation in a machine template, from which it is copied to every Machine.
 type RemediationTrigger struct {
 	model.Value
@@ -126,6 +127,8 @@ func findTriggers(v model.Value) []RemediationTrigger {
 					out = append(out, RemediationTrigger{item, conditionReason(c), conditionAdvice(c)})
 				}
 			}
+		case expressionsField:
+			out = append(out, expressionTriggers(field)...)
 		default:
 			out = append(out, findTriggers(field)...)
 		}

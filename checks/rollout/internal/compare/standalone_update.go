@@ -22,6 +22,9 @@ func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
 	// A rollout that began earlier must not hide a risk of this change.
 	isEarlierRollout := result.replacesWithoutEdit() && m.standaloneResumeReason(p).IsZero()
 	if result.rolls == No || isEarlierRollout {
+		if deferred, rolls := m.deferredFileOutcome(p, change); rolls {
+			return deferred
+		}
 		if note, found := m.hiddenRiskNote(p, change); found {
 			result.machines = nil // The risk is to all machines, and not only to the outdated ones.
 			return result.inDoubt(note)

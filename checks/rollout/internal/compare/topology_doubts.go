@@ -13,10 +13,13 @@ import (
 
 // doubtIfMayRollAnyway handles a pool that seems to keep its machines. They may still be replaced for a
 // field that only a newer Cluster API has, or by a health check that now matches healthy machines. For a
-// field that only an older one compares, the answer is even "yes" if that release is installed.
+// field that only an older one compares, the answer is even "yes" if that release is installed, and so it
+// is for a newer field that is known to replace machines.
 func (t *topology) doubtIfMayRollAnyway(result outcome, p *pool, before, after engine.Made) outcome {
 	if result.rolls == No {
-		if note, edited := t.unknownFieldNote(p, before, after); edited {
+		if deferred, rolls := t.deferredFileOutcome(p, before, after); rolls {
+			result = deferred
+		} else if note, edited := t.unknownFieldNote(p, before, after); edited {
 			result = result.inDoubt(note)
 		} else if reason := generatedRemediationReason(before, after); reason != "" && !p.Hosted {
 			result = result.inDoubt(remediationNote(p.title(), reason))

@@ -10,7 +10,7 @@ var healthyRemediated = Rule{Meta: model.Meta{
 	ID: "rollout/healthy-remediated", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "A MachineHealthCheck would replace healthy machines",
 	Why: "Two mistakes make a MachineHealthCheck treat every machine as unhealthy. " +
-		"The first is to list a condition with the status that a healthy node has, such as DiskPressure with the status False. " +
+		"The first is to list a condition with the status that a healthy node has, such as DiskPressure with the status False, or an expression in unhealthyExpressions that is true for such a node. " +
 		"The second is to put the annotation " + compare.RemediateAnnotation + " into a pool's template, from which Cluster API copies it to every Machine. " +
 		"The replacements count as unhealthy too. Machines are then replaced without end, or the MachineHealthCheck reaches its limit of unhealthy machines and stops repairing any machine.",
 	Fix: "In the MachineHealthCheck, give each unhealthy condition the status that indicates a fault, such as True for DiskPressure or False for Ready. " +

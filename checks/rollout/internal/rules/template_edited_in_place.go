@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -112,7 +113,20 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	if risk := change.RefusalRisk(changed); risk != "" {
 		f.Message += "; " + risk
 	}
-	out.Report(withAdvice(f, "if the existing machines need the edit, put it into a copy of the "+gk.Kind+" with a new name, and refer to the copy"))
+	advice := "if the existing machines need the edit, put it into a copy of the " + gk.Kind + " with a new name, and refer to the copy"
+	if changesUnconvertibleVersion(change, changed) {
+		advice = "the API version changes too, and the plugin cannot convert this kind; if you have only rewritten the same settings for " +
+			changed.Version() + ", keep the name, because a new one replaces the machines"
+	}
+	out.Report(withAdvice(f, advice))
+}
+
+// changesUnconvertibleVersion reports whether an object moves to another API version, in which the same content
+// may look like an edit. The base must have the object.
+func changesUnconvertibleVersion(change *compare.Change, o *model.Object) bool {
+	old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+	isProviderKind := engine.TypeOf(o.APIVersion, o.Kind) == nil
+	return isProviderKind && old.Version() != o.Version()
 }
 
 // replacesAllMachines reports whether another edit certainly gives the pool new Machines, each with a copy of

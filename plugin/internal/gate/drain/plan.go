@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -52,6 +53,8 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	plan.AwaitsVolumes = p.awaitsVolumes(plan.Nodes)
 	plan.KeptNodes = min(plan.KeptNodes, len(plan.Nodes))
 	plan.Drainer = forecast.Drainer{Rules: rules, ClusterLabels: p.clusterLabels(), MachineLabels: p.machineLabels(plan.Nodes)}
+	oldest, _ := install.CoreReleases(p.objects.Base, p.objects.Desired)
+	plan.SkipsCompletedPods = oldest.IsV115OrLater() && p.Kind != model.NodePoolKind.Kind // HyperShift runs its own Cluster API.
 	return plan
 }
 
