@@ -249,7 +249,7 @@ func TestAdviceForAMemberWhoseNodeIsUnmatched(t *testing.T) {
 
 func TestStepsFitTheProvider(t *testing.T) {
 	for _, row := range []struct{ kind, want string }{
-		{"RKE2ControlPlane", `(?s)never run these steps on RKE2.*/rancher/rke2/.*Restart=no for its rke2-server service.*member remove.*list the members again.*delete the Machine`},
+		{"RKE2ControlPlane", `(?s)never run these steps on RKE2.*/rancher/rke2/.*: note the .*member remove.*list the members again.*delete the Machine`},
 		{"KThreesControlPlane", `(?s)never run these steps on k3s.*/rancher/k3s/.*Restart=no for its k3s service.*member remove.*list the members again.*delete the Machine`},
 		{"TalosControlPlane", `(?s)never run these steps on Talos.*etcd members.*-n NODE etcd status.*etcd remove-member ID.*delete the Machine`},
 		{"K0sControlPlane", `(?s)never run these steps on k0s.*k0s etcd member-list.*k0s etcd leave --peer-address ADDRESS.*delete the Machine`},

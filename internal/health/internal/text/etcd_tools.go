@@ -46,13 +46,13 @@ func etcdToolsOf(t *tree.Tree) etcdTools {
 		return etcdctlTools("", inEtcdPod(t, kubeadmCertificates(t)))
 	case kind == "RKE2ControlPlane":
 		tools = etcdctlTools("", inEtcdPod(t, rancherCertificates("rke2")))
-		tools.rejoiningService, tools.untestedOn = "rke2-server", "RKE2"
+		tools.untestedOn = "RKE2" // It writes no tombstone, so a removed server does not join again.
 	case kind == "KThreesControlPlane":
 		tools = etcdctlTools(onServer, "etcdctl"+rancherCertificates("k3s"))
 		tools.rejoiningService, tools.untestedOn = "k3s", "k3s"
 	case !t.IsControlPlane(): // Rancher keeps the servers of either in a MachineDeployment.
 		tools = etcdctlTools(onServer+", and with rke2 or k3s for DISTRO", "etcdctl"+rancherCertificates("DISTRO"))
-		tools.rejoiningService, tools.untestedOn = "rke2-server or k3s", "Rancher"
+		tools.rejoiningService, tools.untestedOn = "k3s", "Rancher"
 	default:
 		tools = etcdctlTools(onServer+", and with etcd's certificates", "etcdctl --cacert CA-FILE --cert CERT-FILE --key KEY-FILE")
 		tools.untestedOn = "this kind of control plane"
