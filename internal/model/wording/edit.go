@@ -22,6 +22,8 @@ type Edit struct {
 // the values in this form when it hides secrets in a message.
 func (e Edit) String() string {
 	switch {
+	case e.Path == OperatorUpgrade: // It is an event, and no field.
+		return e.Path
 	case e.From == e.To: // neither value is shown
 		return e.Path + " changed"
 	case e.From == "" && e.To == HiddenValue:

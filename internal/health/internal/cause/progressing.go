@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -87,6 +88,11 @@ func controllerUpgrade(analysis Analysis, deployment *tree.Object, began time.Ti
 		return nil
 	}
 	if delay := began.Sub(changed); delay > windowAfterUpgrade || delay < -windowBeforeUpgrade {
+		return nil
+	}
+
+	// A Machine that was created after the upgrade already has what the new controller wants.
+	if slices.ContainsFunc(analysis.Tree.Machines, func(m *tree.Object) bool { return !m.UpToDate && m.CreatedAt.After(changed) }) {
 		return nil
 	}
 
