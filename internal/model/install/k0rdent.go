@@ -1,7 +1,6 @@
 package install
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -43,10 +42,26 @@ func (in *Installation) BundledVersion(bundled *provider.BundledController) vers
 		return version.Version{}
 	}
 
+	hasOwnTemplate := func(component model.Value) bool { return component.Get("template").Text() != "" }
+	if bundled.Component == "" { // Cluster API itself is always installed.
+		if hasOwnTemplate(in.Object.Get("spec", "core", "capi")) {
+			return version.Version{}
+		}
+		return bundled.VersionIn(in.Version)
+	}
+
 	for _, component := range in.Object.Get("spec", "providers").Items() {
-		if component.Get("name").Text() == bundled.Component && component.Get("template").Text() == "" {
-			return version.ParseOrZero(bundled.Versions[fmt.Sprintf("v%d.%d", in.Version.Major(), in.Version.Minor())])
+		if component.Get("name").Text() == bundled.Component && !hasOwnTemplate(component) {
+			return bundled.VersionIn(in.Version)
 		}
 	}
 	return version.Version{}
+}
+
+// HasTemplatesOf reports whether two Managements name the same templates, so that only their releases may differ.
+func (in *Installation) HasTemplatesOf(old *Installation) bool {
+	if in.Form != Distribution || old.Form != Distribution {
+		return false
+	}
+	return slices.EqualFunc(in.Build[1:], old.Build[1:], func(a, b Setting) bool { return a.Text == b.Text })
 }

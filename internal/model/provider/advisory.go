@@ -18,6 +18,8 @@ type Advisory struct {
 	Summary string  `json:"summary"`
 	From    Range   `json:"from"`
 	To      []Range `json:"to"`
+	// AlsoOnDowngrade is true if the way back, from To to From, has the same effect.
+	AlsoOnDowngrade bool `json:"alsoOnDowngrade"`
 	// Setting is a flag with its dashes, or an environment variable.
 	Setting string `json:"setting"`
 	// Kinds limit the advisory to pools with one of these kinds, as in Controller.Manages.
@@ -72,14 +74,14 @@ type Subject struct {
 	Outdated bool
 	// MetadataPatch is true if the ClusterClass patches spec.template.metadata of a template of the pool's Machines.
 	MetadataPatch bool
-	// LeftoverBaseline is true if a NodePool has an annotation with the hash of its configuration, which
-	// the new operator may compute differently, and so take for an edit.
+	// LeftoverBaseline is true if a NodePool has an annotation with the hash of its configuration, which the new
+	// operator reads, but the running one may not have kept up to date.
 	LeftoverBaseline bool
-	// Unreviewed is false only if the new release is among those whose changes were searched for
-	// advisories. An advisory whose first affected release is unknown depends on it.
-	Unreviewed bool
-	// IPv6 tells whether the HostedCluster of a NodePool has an IPv6 network.
-	IPv6 *bool
+	// Release is the OpenShift version that a NodePool asks for.
+	Release string
+	// PayloadOrigin says which HyperShift operator has generated the boot configuration of a NodePool's nodes:
+	// generationA (before v0.1.87), runningOperator (v0.1.87 or later), or an earlierOperator of either generation.
+	PayloadOrigin string
 	// Settings name the flags and environment variables of the new controller. This variable is never absent.
 	Settings []string
 }
@@ -95,10 +97,13 @@ func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 func (s Subject) celVariables() Object {
 	vars := Object{
 		"outdated": s.Outdated, "metadataPatch": s.MetadataPatch, "leftoverBaseline": s.LeftoverBaseline,
-		"settings": s.Settings, "unreviewed": s.Unreviewed,
+		"settings": s.Settings,
 	}
-	if s.IPv6 != nil {
-		vars["ipv6"] = *s.IPv6
+	if s.Release != "" {
+		vars["release"] = s.Release
+	}
+	if s.PayloadOrigin != "" {
+		vars["payloadOrigin"] = s.PayloadOrigin
 	}
 	if s.Self != nil {
 		vars["self"] = s.Self

@@ -90,6 +90,7 @@ func TestAdvisoriesAreValid(t *testing.T) {
 	for _, c := range Controllers() {
 		assert.NotEmpty(t, c.Manages, c.Name)
 		assert.NotEmpty(t, c.Aliases, c.Name)
+		assert.Equal(t, c.Reviewed == "", c.Repository == "", "%s needs both reviewed and repository, or neither", c.Name)
 		for _, bundled := range c.Bundles {
 			assert.NotEmpty(t, ControllerLabelled(bundled.Controller).Advisories, bundled.Controller)
 		}

@@ -135,8 +135,8 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("metadataPatch", cel.BoolType),
 		cel.Variable("settings", cel.ListType(cel.StringType)),
 		cel.Variable("leftoverBaseline", cel.BoolType),
-		cel.Variable("unreviewed", cel.BoolType),
-		cel.Variable("ipv6", cel.BoolType),
+		cel.Variable("release", cel.StringType),
+		cel.Variable("payloadOrigin", cel.StringType),
 
 		// These describe a machine that has to join the cluster; see Obstacle.
 		cel.Variable("newSelf", object),

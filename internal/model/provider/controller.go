@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	gopath "path"
@@ -10,6 +11,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
@@ -29,9 +31,16 @@ type Controller struct {
 	// Manages are patterns for the kind of a pool, of its infrastructure or of its bootstrap
 	// configuration, in any case. ClusterClass stands for every pool of a topology.
 	Manages []string `json:"manages"`
-	// Reviewed is the newest release whose changes were checked for advisories, if any.
-	Reviewed   string      `json:"reviewed"`
-	Advisories []*Advisory `json:"advisories"`
+	// Reviewed is the newest release whose changes were checked for advisories, if any. For a distribution, it is
+	// the newest one that Bundles describe.
+	Reviewed string `json:"reviewed"`
+	// Repository is OWNER/NAME of the GitHub repository in which Reviewed is a tag.
+	Repository string `json:"repository"`
+	// PatchesMayRoll is true if a patch release has once replaced machines, so that each one needs a review.
+	PatchesMayRoll bool `json:"patchesMayRoll"`
+	// NoMachinePools is true for an infrastructure provider that has no kind of MachinePool.
+	NoMachinePools bool        `json:"noMachinePools"`
+	Advisories     []*Advisory `json:"advisories"`
 	// Additions are the API versions that earlier releases do not serve yet.
 	Additions []*Addition `json:"additions"`
 	// Removals are the API versions that later releases no longer serve.
@@ -42,11 +51,18 @@ type Controller struct {
 
 // BundledController is a controller that comes with a distribution such as k0rdent.
 type BundledController struct {
-	// Controller is its Name here, and Component its name in the distribution.
+	// Controller is its Name here, and Component its name in the distribution, or "" for Cluster API itself.
 	Controller string `json:"controller"`
 	Component  string `json:"component"`
-	// Versions maps a minor of the distribution, such as v1.2, to the controller's version.
+	// Versions maps a release of the distribution to the controller's version. A minor, such as v1.2, stands
+	// for those of its releases that are not listed.
 	Versions map[string]string `json:"versions"`
+}
+
+// VersionIn returns the controller's version in a release of the distribution. It is zero if that is unknown.
+func (b *BundledController) VersionIn(release version.Version) version.Version {
+	minor := fmt.Sprintf("v%d.%d", release.Major(), release.Minor())
+	return version.ParseOrZero(cmp.Or(b.Versions["v"+strings.TrimPrefix(release.Core(), "v")], b.Versions[minor]))
 }
 
 // Addition is the start of an API version.
@@ -152,6 +168,28 @@ func ControllersCalled(name string) []*Controller {
 
 // ManagesAny reports whether the controller works on one of the kinds.
 func (c *Controller) ManagesAny(kinds []string) bool { return matchesAny(c.Manages, kinds...) }
+
+// IsUnreviewed reports whether a release is newer than Reviewed. It is false if either is unknown.
+func (c *Controller) IsUnreviewed(release version.Version) bool {
+	reviewed := version.ParseOrZero(c.Reviewed)
+	return !release.IsZero() && !reviewed.IsZero() && version.Newer(release, reviewed, version.CoreOnly)
+}
+
+// HostsControlPlanesOnly reports whether the controller's described kinds, apart from their templates, are
+// all control planes without machines.
+func (c *Controller) HostsControlPlanesOnly() bool {
+	hostsSome := false
+	for key, k := range builtinCatalog().kinds {
+		switch {
+		case !matchesAny(c.Manages, key.kind), k.Role == RoleTemplate && strings.HasSuffix(key.kind, "ControlPlaneTemplate"):
+		case k.Role != RoleHosted:
+			return false
+		default:
+			hostsSome = true
+		}
+	}
+	return hostsSome
+}
 
 // AdvisorySettings lists the flags and variables that the controller's advisories name.
 func (c *Controller) AdvisorySettings() []string {

@@ -35,9 +35,21 @@ func ControllersMarkdown() []byte {
 
 	b.WriteString(strings.ReplaceAll(componentsIntroduction, "~", "`"))
 	for _, c := range Controllers() {
-		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, codeSpans(c.Aliases...), codeSpans(c.Manages...), c.Reviewed)
+		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, codeSpans(c.Aliases...), codeSpans(c.Manages...), c.reviewCell())
 	}
 	return b.Bytes()
+}
+
+func (c *Controller) reviewCell() string {
+	switch {
+	case c.NoMachinePools:
+		return "[not needed for plain pools](#providers-that-need-no-review)"
+	case c.HostsControlPlanesOnly():
+		return "[not needed](#providers-that-need-no-review)"
+	case c.PatchesMayRoll:
+		return c.Reviewed + ", and no later patch release"
+	}
+	return c.Reviewed
 }
 
 func (a *Advisory) triggerCell() string {
@@ -47,7 +59,11 @@ func (a *Advisory) triggerCell() string {
 	case len(a.To) == 0:
 		return "You install any new image of the controller."
 	}
-	return "You upgrade from " + codeSpans(a.From.String()) + " to " + formatRanges(a.To) + "."
+	way := "You go from " + codeSpans(a.From.String()) + " to " + formatRanges(a.To)
+	if a.AlsoOnDowngrade {
+		return way + ", or back."
+	}
+	return way + "."
 }
 
 func (a *Advisory) poolsCell() string {

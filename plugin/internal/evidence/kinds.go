@@ -234,8 +234,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:       "controller-release",
-		Title:    "The release or a setting of an installed controller is unknown",
-		Fix:      "Add the controller's Deployment to the input, or use --base live with the roles in gitops/rbac.",
+		Title:    "The release or a setting of an installed controller is unknown, or newer than the plugin knows",
+		Fix:      "Add the controller's Deployment to the input, or use --base live with the roles in gitops/rbac. For a newer release, upgrade the plugin.",
 		Optional: true,
 	},
 	{

@@ -82,6 +82,7 @@ func buildReport(req *Request, explained explanation) *explain.Explain {
 	result.NotEvaluated = append(result.NotEvaluated, explained.unread.workloadClusters...)
 	result.NotEvaluated = append(result.NotEvaluated, explained.unread.trustBundles...)
 	result.Merge(upgradeResult(req, explained.scope))
+	result.NotEvaluated = append(result.NotEvaluated, newerControllerNotes(explained)...)
 	result.NotEvaluated = append(result.NotEvaluated, explained.unread.machineObjects...)
 	result.NotEvaluated = append(result.NotEvaluated, standaloneNotes(explained.scope)...)
 

@@ -49,11 +49,20 @@ func upgradeResult(req *Request, sc scope) model.Result {
 	return result
 }
 
-// asErrors raises the warnings of matching advisories to errors, because only errors make explain
+// newerControllerNotes says if an explained pool has a controller that is newer than the plugin knows.
+func newerControllerNotes(explained explanation) []model.NotEvaluated {
+	snapshot := explained.scope.snapshot
+	poolKinds := func() []string {
+		return advisory.KindsOfPools(lists.Map(explained.records(), func(r poolRecord) *model.Object { return r.Object }), snapshot)
+	}
+	return advisory.NewerControllers(snapshot.All(), poolKinds, nil)
+}
+
+// asErrors raises the warnings of matching advisories and of lost edits to errors, because only errors make explain
 // exit with 1 by default.
 func asErrors(findings []model.Finding) []model.Finding {
 	for i, f := range findings {
-		if f.Rule == advisory.AdvisoryRule && f.Severity == model.Warning {
+		if (f.Rule == advisory.AdvisoryRule || f.Rule == advisory.LostEditRule) && f.Severity == model.Warning {
 			findings[i].Severity = model.Error
 		}
 	}

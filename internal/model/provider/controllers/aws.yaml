@@ -3,7 +3,8 @@
   images: [cluster-api-aws-controller]
   deployment: capa-system/capa-controller-manager
   manages: [AWS*, ROSA*, EKS*]
-  reviewed: v2.11.1
+  repository: kubernetes-sigs/cluster-api-provider-aws
+  reviewed: v2.13.1
   advisories:
   - id: aws-empty-ssh-key
     summary: the new release always sees an empty `sshKeyName` as different from the launch template in AWS, so it replaces the instances again and again

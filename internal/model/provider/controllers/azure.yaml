@@ -3,7 +3,8 @@
   images: [cluster-api-azure-controller]
   deployment: capz-system/capz-controller-manager
   manages: [AzureASO*, AzureCluster*, AzureMachine*, AzureManaged*] # AzureStackHCI* has another provider
-  reviewed: v1.26.0
+  repository: kubernetes-sigs/cluster-api-provider-azure
+  reviewed: v1.29.0
   advisories:
   - id: azure-default-image
     summary: the new release takes the default machine image from a community gallery instead of the Azure Marketplace

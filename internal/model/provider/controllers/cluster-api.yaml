@@ -3,7 +3,8 @@
   images: [cluster-api-controller]
   deployment: capi-system/capi-controller-manager
   manages: [MachineDeployment, MachinePool, ClusterClass]
-  reviewed: v1.14.2
+  repository: kubernetes-sigs/cluster-api
+  reviewed: v1.15.1
   additions:
   - {apiVersion: cluster.x-k8s.io/v1beta2, kinds: [Cluster*, Machine*], in: v1.11.0}
   removals:
@@ -25,7 +26,8 @@
   images: [kubeadm-bootstrap-controller]
   deployment: capi-kubeadm-bootstrap-system/capi-kubeadm-bootstrap-controller-manager
   manages: [Kubeadm*]
-  reviewed: v1.14.2
+  repository: kubernetes-sigs/cluster-api
+  reviewed: v1.15.1
   additions:
   - {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kinds: [Kubeadm*], in: v1.11.0}
   removals:
@@ -36,7 +38,8 @@
   images: [kubeadm-control-plane-controller]
   deployment: capi-kubeadm-control-plane-system/capi-kubeadm-control-plane-controller-manager
   manages: [KubeadmControlPlane]
-  reviewed: v1.14.2
+  repository: kubernetes-sigs/cluster-api
+  reviewed: v1.15.1
   additions:
   - {apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kinds: [Kubeadm*], in: v1.11.0}
   removals:

@@ -4,12 +4,15 @@
   deployment: hypershift/operator
   subscriptions: [multicluster-engine, advanced-cluster-management]
   manages: [NodePool]
-  reviewed: v0.1.81
+  repository: openshift/hypershift
+  reviewed: v0.1.89
+  patchesMayRoll: true # every release is v0.1.N
   advisories:
   - id: hypershift-haproxy
     summary: the new operator uses another HAProxy image for hosted clusters that share an ingress, and that image is part of the nodes' boot configuration
     from: < 0.1.66
     to: [">= 0.1.66"]
+    alsoOnDowngrade: true
     when: &shared haproxy == "operator"
     note: &sharedNote the hosted cluster uses HyperShift's shared ingress, and the NodePool has no `haproxy-image` annotation
     effect: replace
@@ -49,9 +52,10 @@
     source: https://github.com/openshift/hypershift/commit/b12120c8de
 
   - id: hypershift-no-proxy
-    summary: "the new operator also matches `noProxy` entries by domain suffix and CIDR, which changes whether the nodes are configured to reach the API server through the proxy"
+    summary: "from v0.1.76 on, the operator also matches `noProxy` entries by domain suffix and CIDR, which changes whether the nodes are configured to reach the API server through the proxy"
     from: < 0.1.76
     to: [">= 0.1.76"]
+    alsoOnDowngrade: true
     when: proxyRoute == "changes"
     note: "the old and the new operator disagree on whether the HostedCluster's `noProxy` covers the API server"
     effect: replace
@@ -63,6 +67,7 @@
     summary: the new operator changes HAProxy's health check on IBM Cloud, and that health check is part of the nodes' boot configuration
     from: < 0.1.63
     to: [">= 0.1.63"]
+    alsoOnDowngrade: true
     when: self.spec.?platform.type == optional.of("IBMCloud") && haproxy != "none"
     note: the NodePool's platform is `IBMCloud`
     effect: unknown
@@ -70,21 +75,10 @@
     workaround: *pause
     source: https://github.com/openshift/hypershift/commit/5c5e49f97b
 
-  - id: hypershift-kubevirt-ipv6
-    summary: newer builds of the operator add a MachineConfig for IPv6 autoconfiguration to the nodes' boot configuration, and do not postpone the resulting rollout
-    when: >-
-      unreviewed && ipv6
-      && self.spec.?platform.type == optional.of("KubeVirt")
-      && self.spec.?platform.kubevirt.attachDefaultNetwork == optional.of(false)
-    note: a KubeVirt NodePool sets `attachDefaultNetwork` to false, its hosted cluster has an IPv6 network, and the plugin does not know the new operator build
-    effect: unknown
-    workaround: *pause
-    source: https://github.com/openshift/hypershift/pull/9381
-
   - id: hypershift-leftover-baseline
-    summary: the new operator may compute another hash for a NodePool's unchanged configuration, mistake that for an edit, and replace the nodes
+    summary: the new operator reads a hash that an earlier build has left on the NodePool, and replaces the nodes if that hash is outdated, as it is after an edit under an operator before v0.1.87
     when: leftoverBaseline
-    note: the hash in the NodePool's annotation `nodePoolCurrentRolloutConfig` may be outdated, and the plugin does not know the new operator build
+    note: the NodePool has the annotation `nodePoolCurrentRolloutConfig`, and the input does not show that the running operator keeps it up to date
     effect: unknown
     managementSide: true
     workaround: *pause
@@ -96,3 +90,62 @@
     effect: unknown
     workaround: *pause
     source: *resolve
+
+  - id: hypershift-tls-profile
+    summary: from v0.1.82 on, the cluster's TLS profile is part of the hash of the nodes' boot configuration, even if it is not set
+    from: < 0.1.82
+    to: [">= 0.1.82"]
+    alsoOnDowngrade: true
+    when: '!newer("4.23.0", release)'
+    note: the NodePool runs OpenShift 4.23 or later
+    effect: replace
+    managementSide: true
+    workaround: *pause
+    source: https://github.com/openshift/hypershift/commit/3e8168992c
+
+  - id: hypershift-os-stream
+    summary: the new operator chooses the boot image by the OpenShift release and no longer by what the nodes run, so the machine template may move from RHEL 9 to RHEL 10
+    from: < 0.1.83
+    to: [">= 0.1.83"]
+    when: >-
+      !newer("5.0.0", release) && !has(self.spec.?osImageStream.name)
+      && self.?status.osImageStream.name != optional.of("rhel-10")
+      && self.spec.?platform.type != optional.of("Agent")
+      && self.spec.?management.upgradeType != optional.of("InPlace")
+    note: a NodePool with the upgrade type `Replace` runs OpenShift 5.0 or later, names no `osImageStream`, and is not known to run RHEL 10
+    effect: unknown
+    workaround: *pause
+    source: https://github.com/openshift/hypershift/commit/8af09e3602
+
+  - id: hypershift-openstack-template
+    summary: from v0.1.88 on, the operator writes OpenStack's machine template in v1beta2, which changes the hash in the template's name
+    from: < 0.1.88
+    to: [">= 0.1.88"]
+    alsoOnDowngrade: true
+    when: >-
+      self.spec.?platform.type == optional.of("OpenStack")
+      && self.spec.?management.upgradeType != optional.of("InPlace")
+    note: the NodePool's platform is `OpenStack`, and its upgrade type is `Replace`
+    effect: replace
+    workaround: *pause
+    source: https://github.com/openshift/hypershift/pull/10018
+
+  - id: hypershift-downgrade
+    summary: an operator before v0.1.87 generates another configuration of HAProxy, and rolls it out at once
+    from: ">= 0.1.87"
+    to: ["< 0.1.87"]
+    when: payloadOrigin == "runningOperator"
+    note: the NodePool was created or has rolled under v0.1.87 or later, which shows in its condition `ConfigUpdatePending` being False
+    effect: replace
+    workaround: *pause
+    source: &migration https://github.com/openshift/hypershift/commit/e86270f784
+
+  - id: hypershift-downgrade-postponed
+    summary: an operator before v0.1.87 postpones nothing, so it replaces the nodes unless it generates exactly the boot configuration that they have
+    from: ">= 0.1.87"
+    to: ["< 0.1.87"]
+    when: payloadOrigin == "earlierOperator"
+    note: the NodePool's condition `ConfigUpdatePending` is True
+    effect: unknown
+    workaround: *pause
+    source: *migration

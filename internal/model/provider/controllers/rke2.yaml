@@ -3,7 +3,8 @@
   images: [cluster-api-provider-rke2-controlplane]
   deployment: rke2-control-plane-system/rke2-control-plane-controller-manager
   manages: [RKE2ControlPlane]
-  reviewed: v0.25.0
+  repository: rancher/cluster-api-provider-rke2
+  reviewed: v0.27.4
   advisories:
   - id: rke2-machine-template
     summary: the new release compares the Machines with `machineTemplate.infrastructureRef` before its webhook has filled in that field, so the Machines can appear outdated
@@ -20,4 +21,5 @@
   images: [cluster-api-provider-rke2-bootstrap]
   deployment: rke2-bootstrap-system/rke2-bootstrap-controller-manager
   manages: [RKE2*]
-  reviewed: v0.25.0
+  repository: rancher/cluster-api-provider-rke2
+  reviewed: v0.27.4

@@ -3,7 +3,8 @@
   images: [cluster-api-control-plane-talos-controller]
   deployment: cacppt-system/cacppt-controller-manager
   manages: [TalosControlPlane]
-  reviewed: v0.5.12
+  repository: siderolabs/cluster-api-control-plane-provider-talos
+  reviewed: v0.6.0
   advisories:
   - id: talos-configuration
     summary: the new release starts to compare each Machine with `controlPlaneConfig`, so earlier edits of that field now replace machines
@@ -14,3 +15,9 @@
     effect: unknown
     workaround: "set `rolloutStrategy.type: OnDelete` in the TalosControlPlane when you upgrade the provider, so that a machine is replaced only when you delete it"
     source: https://github.com/siderolabs/cluster-api-control-plane-provider-talos/commit/1401505
+
+- name: bootstrap-talos
+  aliases: [talos]
+  manages: [Talos*]
+  repository: siderolabs/cluster-api-bootstrap-provider-talos
+  reviewed: v0.7.0

@@ -104,10 +104,9 @@ func onPlatform(platform string) string {
 	return textedit.First(hostedPool(platform, ""), "replicas: 2", "replicas: 2, platform: {"+platform+"}")
 }
 
-// kubeVirtPool belongs to a cluster whose second service network has the CIDR.
-func kubeVirtPool(attachDefaultNetwork, cidr string) string {
-	pool := onPlatform("type: KubeVirt, kubevirt: {attachDefaultNetwork: " + attachDefaultNetwork + "}")
-	return textedit.First(pool, "spec: {", "spec: {networking: {serviceNetwork: [{cidr: 172.31.0.0/16}, {cidr: '"+cidr+"'}]}, ")
+// releasePool asks for an OpenShift release, and has further fields in its spec.
+func releasePool(release, spec string) string {
+	return textedit.First(hostedPool("type: AWS", ""), "replicas: 2", "replicas: 2, release: {image: 'example.com/release:"+release+"-multi'}, "+spec)
 }
 
 // noProxy upgrades the operator of a cluster behind a proxy.
@@ -117,11 +116,11 @@ func noProxy(entries, host string, want rollout.Answer) trial {
 	return trial{hypershift(":v0.1.75", ""), hypershift(":v0.1.76", ""), textedit.First(hostedPool("type: AWS", ""), "spec: {", spec), want}
 }
 
-func assess(t *testing.T, from, to, pools string, generation nodepool.Generation) Assessment {
+func assess(t *testing.T, from, to, pools string) Assessment {
 	t.Helper()
 	changes := Changes(snapshot(t, from).All(), snapshot(t, to).All())
 	require.Len(t, changes, 1)
-	return Assess(Input{Changes: changes, Existing: snapshot(t, pools), Parameters: nodepool.Parameters{Generation: generation}})
+	return Assess(Input{Changes: changes, Existing: snapshot(t, pools)})
 }
 
 // trial is an upgrade with the verdict that the advisory gives; No means that it does not match.
@@ -145,7 +144,57 @@ func trials() map[string][]trial {
 	image := func(name string) string { return "env: [{name: IMAGE_SHARED_INGRESS_HAPROXY, value: " + name + "}]" }
 	selfManaged := textedit.First(storedPool("2862414f", ""), sharedIngress, "type: AWS")
 	talosPlane := plane("Talos", "controlPlaneConfig: {controlplane: {talosVersion: v1.3}}")
+	operatorUpgrade := func(from, to, pools string, want rollout.Answer) trial {
+		return trial{hypershift(":"+from, ""), hypershift(":"+to, ""), pools, want}
+	}
+	postponing := func(status string) string {
+		return reconciledPool(nodepool.AnnotationBaseline+": 2862414f", "", "type: UpdatingConfig, status: 'False'", "type: ConfigUpdatePending, status: '"+status+"'")
+	}
+	k0sPlane := func(version, settings string) string {
+		return textedit.First(plane("K0s", "k0sConfigSpec: {k0s: {spec: {"+settings+"}}}"), "v1.30.1", version)
+	}
+	const openStack, etcdArguments = "platform: {type: OpenStack}", "storage: {etcd: {extraArgs: {quota-backend-bytes: '1'}}}"
 	return map[string][]trial{
+		"k0smotron-etcd-arguments": {
+			k0s("v2.3.4", "v2.3.5", k0sPlane("v1.31.1+k0s.0", etcdArguments), yes),
+			k0s("v2.3.3", "v2.3.4", k0sPlane("v1.31.1+k0s.0", etcdArguments), no),
+		},
+		"k0smotron-static-settings": {
+			k0s("v2.3.4", "v2.3.5", k0sPlane("v1.30.1+k0s.0", etcdArguments), unknown),
+			k0s("v2.3.4", "v2.3.5", k0sPlane("v1.36.2+k0s.0", "api: {sans: [a]}"), unknown),
+			k0s("v2.3.4", "v2.3.5", k0sPlane("v1.36.2+k0s.0", "network: {controlPlaneLoadBalancing: {enabled: true}}"), unknown),
+			k0s("v2.3.4", "v2.3.5", k0sPlane("v1.36.2+k0s.0", "network: {provider: calico}"), no),
+		},
+		"hypershift-tls-profile": {
+			operatorUpgrade("v0.1.81", "v0.1.82", releasePool("4.23.0-ec.1", ""), yes),
+			operatorUpgrade("v0.1.82", "v0.1.81", releasePool("4.23.1", ""), yes),
+			operatorUpgrade("v0.1.81", "v0.1.82", hostedPool("type: AWS", ""), unknown),
+			operatorUpgrade("v0.1.81", "v0.1.82", releasePool("4.22.9", ""), no),
+			operatorUpgrade("v0.1.81", "v0.1.87", releasePool("4.23.1", ""), no),
+		},
+		"hypershift-os-stream": {
+			operatorUpgrade("v0.1.82", "v0.1.83", releasePool("5.0.1", ""), unknown),
+			operatorUpgrade("v0.1.82", "v0.1.89", releasePool("5.0.1", ""), unknown),
+			operatorUpgrade("v0.1.82", "v0.1.83", releasePool("5.0.1", "osImageStream: {name: rhel-9}"), no),
+			operatorUpgrade("v0.1.82", "v0.1.83", releasePool("4.23.1", ""), no),
+		},
+		"hypershift-openstack-template": {
+			operatorUpgrade("v0.1.87", "v0.1.88", releasePool("4.21.1", openStack), yes),
+			operatorUpgrade("v0.1.89", "v0.1.87", releasePool("4.21.1", openStack), yes),
+			operatorUpgrade("v0.1.88", "v0.1.89", releasePool("4.21.1", openStack), no),
+			operatorUpgrade("v0.1.87", "v0.1.88", releasePool("4.21.1", openStack+", management: {upgradeType: InPlace}"), no),
+			operatorUpgrade("v0.1.87", "v0.1.88", releasePool("4.21.1", "platform: {type: AWS}"), no),
+		},
+		"hypershift-downgrade": {
+			operatorUpgrade("v0.1.87", "v0.1.86", postponing("False"), yes),
+			operatorUpgrade("v0.1.87", "v0.1.86", hostedPool("type: AWS", ""), unknown),
+			operatorUpgrade("v0.1.87", "v0.1.86", reconciledPool("", ""), no),
+			operatorUpgrade("v0.1.89", "v0.1.87", postponing("False"), no),
+		},
+		"hypershift-downgrade-postponed": {
+			operatorUpgrade("v0.1.87", "v0.1.86", postponing("True"), unknown),
+			operatorUpgrade("v0.1.89", "v0.1.87", postponing("True"), no),
+		},
 		"class-metadata-patch": {
 			core("v1.13.5", "v1.14.2", patchedTopology("/spec/template/metadata"), unknown),
 			core("v1.12.11", "v1.13.5", patchedTopology("/spec/template/metadata"), no),
@@ -191,19 +240,11 @@ func trials() map[string][]trial {
 		"k0smotron-comparison": {k0s("v1.5.2", "v1.5.3", plane("K0s", ""), unknown), k0s("v1.5.3", "v1.6.0", plane("K0s", ""), no)},
 		"hypershift-leftover-baseline": {
 			{hypershift(":v0.1.81", ""), hypershift(":225d8d2", ""), selfManaged, unknown},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), selfManaged, unknown},
+			{hypershift(":v0.1.86", ""), hypershift(":v0.1.89", ""), selfManaged, unknown},
 			{hypershift(":v0.1.80", ""), hypershift(":v0.1.81", ""), selfManaged, no},
+			{hypershift(":v0.1.87", ""), hypershift(":v0.1.89", ""), selfManaged, no},
 			{hypershift(":225d8d2", ""), hypershift(":225d8d2", "args: [--metrics]"), selfManaged, no},
 			{hypershift(":v0.1.81", ""), hypershift(":225d8d2", ""), hostedPool("type: AWS", ""), no},
-		},
-		"hypershift-kubevirt-ipv6": {
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("false", "fd02::/112"), unknown},
-			{hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), kubeVirtPool("false", "fd02::/112"), unknown},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), textedit.First(kubeVirtPool("false", "10.0.0.0/16"), "name: shop", "name: other"), unknown},
-			{hypershift(":v0.1.80", ""), hypershift(":v0.1.81", ""), kubeVirtPool("false", "fd02::/112"), no},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("false", "10.0.0.0/16"), no},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("true", "fd02::/112"), no},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), onPlatform("type: KubeVirt"), no},
 		},
 		"hypershift-feature-set": {
 			{hypershift(":v0.1.81", ""), hypershift(":v0.1.81", preview), hostedPool("type: AWS", ""), unknown},
@@ -260,7 +301,7 @@ func TestEveryAdvisoryMatchesAndDoesNot(t *testing.T) {
 			t.Run(a.ID, func(t *testing.T) {
 				matched := map[bool]int{}
 				for i, v := range all[a.ID] {
-					verdicts := assess(t, v.from, v.to, v.pools, nodepool.GenerationA).Verdicts()
+					verdicts := assess(t, v.from, v.to, v.pools).Verdicts()
 					matched[v.want != rollout.No]++
 					if v.want == rollout.No {
 						assert.Empty(t, verdicts, i)

@@ -19,6 +19,8 @@ type Input struct {
 	Desired *model.Snapshot
 	// Complete is true if no other pools exist.
 	Complete bool
+	// Surroundings, if set, returns the rest of the input. It is called only for a provider without MachinePools.
+	Surroundings func() Surroundings
 	// Selects limits the pools; nil selects all.
 	Selects func(*model.Object) bool
 	// AdjustSize, if set, corrects the number of machines in a pool's verdict.
@@ -26,6 +28,13 @@ type Input struct {
 	// Gates are the feature gates of Cluster API.
 	Gates      map[string]bool
 	Parameters nodepool.Parameters
+}
+
+// Surroundings are the parts of the input that may hold further pools of a changed controller.
+type Surroundings struct {
+	Objects []*model.Object
+	// Unread names a part whose objects are unknown, such as a chart that was not downloaded. It is "" if there is none.
+	Unread string
 }
 
 // Assessment is what the changes of controllers do to the pools. An advisory is a known case in which an
@@ -45,6 +54,8 @@ type upgrade struct {
 	unserved []unservedGroup
 	// withoutVisiblePools are the advisories that fail the gate because their pools may exist only in the cluster.
 	withoutVisiblePools []*provider.Advisory
+	lostEdits           []lostEdit
+	reviewNeed
 }
 
 // Assess matches the advisories of each changed controller against the pools that it manages.
@@ -69,6 +80,8 @@ func Assess(in Input) Assessment {
 		if !in.Complete {
 			u.withoutVisiblePools = u.advisoriesWithoutVisiblePools(len(existing) > 0)
 		}
+		u.lostEdits = u.findLostEdits(in)
+		u.reviewNeed = u.needOfReview(in)
 		out.upgrades = append(out.upgrades, u)
 	}
 	return out
@@ -108,13 +121,11 @@ func (a Assessment) WhyVerdictNeeded(object model.Reference) string {
 	return ""
 }
 
-// WhyUnreviewed says why the effect of a controller's new build is unknown, or returns "". A patch release
-// does not count, because nearly all advisories begin with a new minor release. Nor does another name
-// of the image, or a webhook that rewrites it would block every sync.
-func (a Assessment) WhyUnreviewed(object model.Reference) string {
+// WhyEditIsLost says which waiting edits the change of a controller's object may keep from the nodes, or returns "".
+func (a Assessment) WhyEditIsLost(object model.Reference) string {
 	for _, u := range a.upgrades {
-		if why := u.whyNotCovered(); why != "" && u.comesFrom(object) && !u.staysInMinorRelease() && !u.mayKeepImage {
-			return u.String() + ", and it is unknown whether that replaces machines, because " + why
+		if len(u.lostEdits) > 0 && u.comesFrom(object) {
+			return u.describeLostEdits(u.lostEdits)
 		}
 	}
 	return ""

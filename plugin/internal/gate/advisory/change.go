@@ -30,6 +30,10 @@ type Change struct {
 	newBuild string
 	// mayKeepImage is true if the new build may be the old image under another name, as on a mirror.
 	mayKeepImage bool
+	// fork and formerFork name the GitHub owner of the new and the old build, if that is not the reviewed project.
+	fork, formerFork string
+	// editsOnlyRelease is true if a distribution gets another release, and its components keep their templates.
+	editsOnlyRelease bool
 
 	// settings are the controller's flags and environment variables after the change, by name.
 	settings map[string]install.Setting
@@ -64,6 +68,7 @@ func Planned(c *provider.Controller, running *install.Installation, from, to ver
 	change := Change{Controller: c, From: from, To: to, recordedTo: to}
 	if running != nil {
 		change.settings = running.Settings
+		change.fork, change.formerFork = running.Fork(), running.Fork()
 	}
 	if from.IsZero() || !version.SameRelease(from, to) {
 		change.newBuild = to.String()
@@ -161,6 +166,8 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 		return irrelevant
 	case len(a.To) == 0: // it is about every new build
 		return relevant
+	case a.AlsoOnDowngrade && a.Affects(c.From) && a.From.Contains(c.To) && c.hasComparableVersions():
+		return relevant
 	case !a.Affects(c.To):
 		return irrelevant
 	case c.From.IsZero():
@@ -171,30 +178,5 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 	return irrelevant
 }
 
-// toReviewedRelease reports whether the new version is among those that were searched for advisories.
-func (c Change) toReviewedRelease() bool {
-	reviewed := version.ParseOrZero(c.Controller.Reviewed)
-	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)
-}
-
-func (c Change) staysInMinorRelease() bool {
-	return !c.From.IsZero() && !c.To.IsZero() && c.From.MinorString() == c.To.MinorString()
-}
-
-// whyNotCovered says why the advisories do not cover the new build, or returns "".
-func (c Change) whyNotCovered() string {
-	reviewed := version.ParseOrZero(c.Controller.Reviewed)
-	switch {
-	case c.newBuild == "":
-		return ""
-	case len(c.Controller.Bundles) > 0:
-		return "the plugin's list of upgrades that replace machines covers only some of the controllers that " + c.Controller.Name + " installs"
-	case reviewed.IsZero():
-		return "the plugin has no advisories (known upgrades that replace machines) for " + c.Controller.Name
-	case c.To.IsZero():
-		return "the new version of " + c.Controller.Name + " is unknown"
-	case version.Newer(c.To, reviewed, version.CoreOnly):
-		return c.To.String() + " is newer than " + c.Controller.Reviewed + ", the last release of " + c.Controller.Name + " that has been reviewed for changes that replace machines"
-	}
-	return ""
-}
+// hasComparableVersions is false if the change moves between HyperShift's own releases and a product's numbers.
+func (c Change) hasComparableVersions() bool { return c.From.Major() == c.To.Major() }

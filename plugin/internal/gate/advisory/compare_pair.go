@@ -18,6 +18,10 @@ func (p pair) compare() Change {
 		Controller: p.desired.Controller, From: p.old.Version, To: p.desired.Version, Object: p.desired.Object,
 		recordedTo: p.desired.RecordedVersion(), mayKeepImage: p.desired.MayKeepImageOf(p.old),
 		settings: p.settings, configMaps: p.configMaps, assumesDefaults: p.assumesDefaults,
+		fork: p.desired.Fork(), formerFork: p.old.Fork(), editsOnlyRelease: p.desired.HasTemplatesOf(p.old),
+	}
+	if isRunning := p.old.Form == install.Workload && !p.old.Object.Rendered(); isRunning && c.fork == "" {
+		c.formerFork = "" // A webhook may have moved the running image to a mirror on GitHub.
 	}
 	switch {
 	case p.old.Object.Kind == p.desired.Object.Kind:

@@ -36,7 +36,7 @@ var controllerAdvisoryRule = model.Rule[Assessment]{Meta: model.Meta{
 			if advisory.Setting != "" {
 				consequence = ", which may roll " + u.poolsAtRisk(advisory)
 			}
-			out.Report(u.advisoryFinding(advisory, consequence, advisory.Remedy(u.To)))
+			out.Report(u.advisoryFinding(advisory, consequence, u.remedy(advisory)))
 		}
 	}
 }}
@@ -53,7 +53,7 @@ var consequenceText = map[rollout.Answer]string{
 func (u upgrade) reportMatches(matches []match, out *model.Sink) {
 	m := matches[0]
 	pools := describePools(lists.Map(matches, func(m match) *pool { return m.pool }))
-	f := u.advisoryFinding(m.Advisory, consequenceText[m.rolls]+pools, u.remedyFor(matches...))
+	f := u.advisoryFinding(m.Advisory, consequenceText[m.rolls]+pools, u.remedy(m.Advisory))
 	if m.rolls != rollout.Yes { // a report keeps one finding for each subject
 		f.Subject += "/" + string(m.rolls)
 	}
@@ -71,14 +71,8 @@ func (u upgrade) reportMatches(matches []match, out *model.Sink) {
 	out.Skip(note)
 }
 
-// remedyFor returns the advice for matches of the same advisory.
-func (u upgrade) remedyFor(matches ...match) string {
-	remedy := matches[0].Remedy(u.To)
-	if slices.ContainsFunc(matches, func(m match) bool { return m.needsTwoSteps }) {
-		remedy += ". " + twoStepAdvice
-	}
-	return remedy
-}
+// remedy returns the advice for an advisory. HyperShift's is always to pause the pools.
+func (u upgrade) remedy(a *provider.Advisory) string { return u.withPauseCaution(a.Remedy(u.To)) }
 
 // PoolFindings returns a finding for each pool that a change rolls or may roll, by the pool's object.
 func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
@@ -90,7 +84,7 @@ func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 			}
 			o := m.pool.object
 			f := controllerAdvisoryRule.Finding(fmt.Sprintf("%s%sthis pool (advisory %s): %s", u, consequenceText[m.rolls], m.ID, m.Summary))
-			f.Fix = &model.Fix{Description: u.remedyFor(m) + "; see " + m.Source}
+			f.Fix = &model.Fix{Description: u.remedy(m.Advisory) + "; see " + m.Source}
 			f.Object, f.Position, f.About = o.Ref(), o.At(o.Value), u.identity()
 			f.Subject = "advisory/" + m.ID + "/" + string(m.rolls)
 			out[o] = append(out[o], *f)

@@ -22,7 +22,7 @@ const subjectPrefix = "controller/"
 var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 	ID: "rollout/controller-changed", Severity: model.Warning, NeedsBase: true,
 	Title:  "A controller that manages machines changes",
-	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited. For example, the new controller may add a default value, convert a field, or compare more fields than before. Such a change affects all clusters of the controller at once. Under a gate, a new minor release that the advisories do not cover also needs an approval, and so does an image without a version.",
+	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited. For example, the new controller may add a default value, convert a field, or compare more fields than before. Such a change affects all clusters of the controller at once. Under a gate, a new minor release that the advisories do not cover also needs an approval, and so does an image without a version. For HyperShift, k0smotron and k0rdent, so does such a patch release.",
 	Fix:    "Read the release notes. Then, " + safeUpgradeSteps + ".",
 	Source: "upstream reports of rollouts after an upgrade; see docs/controller-upgrades.md",
 	Fails:  example("v1.10.8", "v1.11.4"),
@@ -40,13 +40,15 @@ var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 // reportChangedController gives the general warning about an upgrade. Upgrades that are known to replace
 // machines are listed in advisories, which get findings of their own.
 func (a Assessment) reportChangedController(u *upgrade, out *model.Sink) {
-	f := u.finding(u.String(), safeUpgradeSteps)
+	f := u.finding(u.String(), u.withPauseCaution(safeUpgradeSteps))
 	f.Subject = subjectPrefix + u.Controller.Name
 
 	isOnlyPlanned := u.Object == nil // The user named it with --upgrade, so no manifest changes.
 	switch {
 	case !u.changesAnything(): // No image, version or setting is known to differ.
 		f.Severity, f.Fix = model.Info, nil
+	case u.whyNoReviewNeeded != "" && len(u.pools) == 0:
+		f.Message += "; " + u.whyNoReviewNeeded
 	case len(u.pools) > 0:
 		f.Message += "; this controller manages " + describePools(u.pools) + a.describeEffect(u)
 	case isOnlyPlanned:
@@ -55,8 +57,8 @@ func (a Assessment) reportChangedController(u *upgrade, out *model.Sink) {
 	default:
 		f.Message += "; the input contains no pool that this controller manages, so the effect on machines was not checked"
 	}
-	if u.advisoryWarnsOfRollout() {
-		f.Fix = nil // the advisory's finding has more specific advice
+	if u.advisoryWarnsOfRollout() || len(u.lostEdits) > 0 {
+		f.Fix = nil // another finding has more specific advice
 	}
 
 	// The lack of an advisory proves nothing for a release that nobody has reviewed.
@@ -82,6 +84,8 @@ func (a Assessment) describeEffect(u *upgrade) string {
 	switch {
 	case u.advisoryWarnsOfRollout():
 		return "; a known issue with this change can replace machines"
+	case u.whyNoReviewNeeded != "":
+		return "; " + u.whyNoReviewNeeded
 	case bundledMayRoll, u.whyNotCovered() != "":
 		return ""
 	}

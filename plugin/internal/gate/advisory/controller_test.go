@@ -77,21 +77,21 @@ func TestConditionsSeeWhatATopologyGenerates(t *testing.T) {
 	cluster := func(name, class string) string {
 		return object("cluster.x-k8s.io/v1beta1", "Cluster", name, "spec: {topology: {class: "+class+", version: v1.32.1, controlPlane: {replicas: 3}}}")
 	}
-	a := assess(t, operator("ControlPlane", "kubeadm", "v1.10.8"), operator("ControlPlane", "kubeadm", "v1.11.3"), class+cluster("slow", "a")+cluster("fast", "a")+cluster("lost", "b"), "")
+	a := assess(t, operator("ControlPlane", "kubeadm", "v1.10.8"), operator("ControlPlane", "kubeadm", "v1.11.3"), class+cluster("slow", "a")+cluster("fast", "a")+cluster("lost", "b"))
 	got := lists.Map(a.Verdicts(), func(r rollout.Rollout) string { return r.Cluster + " " + string(r.Rolls) })
 	assert.Equal(t, []string{"lost unknown", "slow yes"}, got)
 	assert.Contains(t, fmt.Sprint(a.Result().Findings), "manages 3 pools with 9 machines")
 }
 
 func TestVersionsBeyondTheAdvisoriesAreNotCalledSafe(t *testing.T) {
-	for to, want := range map[string]bool{"v1.14.2": false, "v1.15.0": true, "latest": true} {
-		a := assess(t, operator("Core", "cluster-api", "v1.14.0"), operator("Core", "cluster-api", to), plane("Kubeadm", ""), "")
+	for to, want := range map[string]bool{"v1.15.1": false, "v1.99.0": true, "latest": true} {
+		a := assess(t, operator("Core", "cluster-api", "v1.14.0"), operator("Core", "cluster-api", to), plane("Kubeadm", ""))
 		assert.Equal(t, want, strings.Contains(a.Result().Findings[0].Message, "not known to be safe"), to)
 	}
 }
 
 func TestSettingsAreNotPrinted(t *testing.T) {
-	a := assess(t, hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides=hunter2, --token, hunter2]"), hostedPool("type: AWS", ""), "")
+	a := assess(t, hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides=hunter2, --token, hunter2]"), hostedPool("type: AWS", ""))
 	require.Len(t, a.Verdicts(), 1)
 	assert.NotContains(t, fmt.Sprint(a.Result(), a.Verdicts()), "hunter2")
 }
@@ -112,7 +112,7 @@ func TestAmendNeverLowersAVerdict(t *testing.T) {
 func TestAKnownBadReleaseNeedsVisiblePools(t *testing.T) {
 	for to, want := range map[string]bool{"v2.0.0": true, "v2.0.1": false} {
 		changed := operator("ControlPlane", "k0smotron", to)
-		a := assess(t, operator("ControlPlane", "k0smotron", "v1.10.6"), changed, changed, "")
+		a := assess(t, operator("ControlPlane", "k0smotron", "v1.10.6"), changed, changed)
 		assert.Equal(t, want, a.WhyVerdictNeeded(snapshot(t, changed).All()[0].Reference()) != "", to)
 	}
 }

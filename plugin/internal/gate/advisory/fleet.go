@@ -26,9 +26,11 @@ type pool struct {
 
 	// The other fields are for a NodePool.
 
-	// operator and rolloutHash say whether the HyperShift operator can postpone a rollout that its upgrade causes.
-	operator    nodepool.Operator
-	rolloutHash rolloutHashState
+	// operator is the generation that the pool's objects show.
+	operator nodepool.Operator
+	// hasBaseline and hasRolloutTarget say whether an operator of generation C has recorded its hash on the
+	// NodePool, and on its MachineDeployment or MachineSet.
+	hasBaseline, hasRolloutTarget bool
 	// unmanaged is true if the operator does not manage the pool's machines.
 	unmanaged bool
 }
@@ -100,23 +102,17 @@ func nodePools(in Input) []*pool {
 		}
 		self := manifest.ToMap(o) // if it cannot be read, conditions on it are unknown
 		operator := p.JudgeOperator()
+		baseline, _ := o.Annotation(nodepool.AnnotationBaseline)
 		out = append(out, &pool{
-			verdict: verdict, object: o, operator: operator, rolloutHash: rolloutHashStateOf(p, operator), unmanaged: !p.ManagesMachines,
+			verdict: verdict, object: o, operator: operator, unmanaged: !p.ManagesMachines,
+			hasBaseline: baseline != "", hasRolloutTarget: p.Workload != nil && p.Workload.Target != "",
 			subject: provider.Subject{
 				Kinds: []string{o.Kind}, Self: self, HAProxy: predict.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
-				IPv6: hasIPv6(p.HostedCluster),
+				Release: p.RequestedVersion().Value, PayloadOrigin: payloadOrigin(p, operator),
 			},
 		})
 	}
 	return out
-}
-
-// hasIPv6 returns nil if the HostedCluster is not in the input.
-func hasIPv6(hostedCluster *model.Object) *bool {
-	if hostedCluster == nil {
-		return nil
-	}
-	return new(hosted.HasIPv6(hostedCluster.Value))
 }
 
 // proxyRoute says whether the route to the proxy "changes" or "stays". It is empty if that is unknown.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -291,5 +292,18 @@ func TestReleaseOfK0rdent(t *testing.T) {
 			assert.Equal(t, []string{"k0rdent"}, Changed(assessment.Result().Findings))
 			assert.Empty(t, Assess(Input{Changes: changes, Existing: desired}).WhyVerdictNeeded(desired.All()[0].Reference()))
 		})
+	}
+}
+
+func TestPatchReleaseOfK0rdentBringsK0smotron(t *testing.T) {
+	management := func(release string) []*model.Object {
+		return snapshot(t, object("k0rdent.mirantis.com/v1beta1", "Management", "kcm",
+			"spec: {release: "+release+", providers: [{name: cluster-api-provider-k0sproject-k0smotron}]}")).All()
+	}
+	controlPlane := snapshot(t, plane("K0s", "k0sConfigSpec: {k0s: {spec: {api: {port: 7443}}}}"))
+
+	for to, wantVerdicts := range map[string]int{"kcm-1-13-3": 0, "kcm-1-13-4": 1} {
+		assessment := Assess(Input{Changes: Changes(management("kcm-1-13-2"), management(to)), Existing: controlPlane})
+		assert.Len(t, assessment.Verdicts(), wantVerdicts, to)
 	}
 }

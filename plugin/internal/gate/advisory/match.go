@@ -3,7 +3,6 @@ package advisory
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -17,9 +16,6 @@ type match struct {
 	rolls rollout.Answer
 	// missing is the evidence that would make an unknown answer certain, if any would.
 	missing missingEvidence
-	// needsTwoSteps is true if the operator should be upgraded in two steps, since a NodePool's
-	// recorded rollout hash may come from an older formula.
-	needsTwoSteps bool
 }
 
 // addPool records a pool, with the matching advisory whose answer is the most severe.
@@ -47,20 +43,18 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 	// An advisory has a CEL condition over these facts. It fails if it needs an object that the input lacks.
 	facts := p.subject
 	facts.Settings = u.effectiveSettings()
-	facts.Unreviewed = !u.toReviewedRelease() // The new release was not searched for advisories.
-	facts.LeftoverBaseline = u.mayFindStaleHash(p)
+	facts.LeftoverBaseline = u.mayFindLeftoverBaseline(p)
 	applies, err := a.AppliesTo(facts)
 	lacksObjects := err != nil
 	if !lacksObjects && !applies {
 		return match{}, false
 	}
 
-	m := match{Advisory: a, pool: p, rolls: rollout.Unknown, needsTwoSteps: a.ManagementSide && u.mayFindStaleHash(p)}
+	m := match{Advisory: a, pool: p, rolls: rollout.Unknown}
 	switch deferral := u.deferralOf(a, p); {
 	case deferral == rolloutDeferred:
 		m.rolls = rollout.No
-	case deferral == dependsOnHashFormula:
-		m.missing = missingHashFormula
+	case deferral == dependsOnBaseline: // no object shows whether the pool was edited since
 	case lacksObjects:
 		m.missing = missingPoolObjects
 	case u.relevance(a) == dependsOnRunningVersion:
@@ -72,43 +66,6 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 		m.rolls = rollout.Yes
 	}
 	return m, true
-}
-
-// rolloutDeferral says whether HyperShift postpones a rollout that its own upgrade causes. Older operators roll a
-// NodePool whenever its boot configuration changes. Newer ones record a hash of the user's inputs on the
-// NodePool, and roll it only when that rollout hash changes.
-type rolloutDeferral int
-
-const (
-	rolloutNotDeferred rolloutDeferral = iota
-	rolloutDeferred
-	// dependsOnHashFormula means that an earlier build may have computed the recorded hash in another way.
-	dependsOnHashFormula
-	// dependsOnOperator means that the input does not show whether the operator uses a rollout hash.
-	dependsOnOperator
-)
-
-func (u *upgrade) deferralOf(a *provider.Advisory, p *pool) rolloutDeferral {
-	runsOlderOperator := p.operator.Value == nodepool.GenerationA
-	switch {
-	case !a.ManagementSide: // the advisory is not about configuration that the operator generates
-		return rolloutNotDeferred
-	case u.mayUseRolloutHash() && p.rolloutHash == rolloutHashIsCurrent:
-		return rolloutDeferred
-	case runsOlderOperator:
-		return rolloutNotDeferred
-	case u.mayFindStaleHash(p):
-		return dependsOnHashFormula
-	}
-	return dependsOnOperator
-}
-
-// mayUseRolloutHash reports whether the new build may record a rollout hash. None of the releases that were
-// reviewed for the advisories does.
-func (u *upgrade) mayUseRolloutHash() bool { return !u.toReviewedRelease() }
-
-func (u *upgrade) mayFindStaleHash(p *pool) bool {
-	return u.mayUseRolloutHash() && p.rolloutHash == rolloutHashMayBeStale
 }
 
 // effectiveSettings names the flags and environment variables that are set on the controller. One that an
@@ -130,6 +87,5 @@ type missingEvidence struct{ what, how string }
 var (
 	missingRunningVersion     = missingEvidence{"the version that the controller runs now is unknown", "add the controller's Deployment to the input, or, with explain, pass the version with --controllers"}
 	missingPoolObjects        = missingEvidence{"the input lacks the objects that show whether the pool is affected", "use the live cluster, or a dump with the pool's Machines and the objects that they refer to"}
-	missingOperatorGeneration = missingEvidence{"the input does not show whether the HyperShift operator postpones node replacements that its own changes would cause", "use the live cluster, or a dump of its objects"}
-	missingHashFormula        = missingEvidence{"the rollout hash that is recorded on the NodePool may come from an earlier HyperShift operator with another hash formula", twoStepAdvice}
+	missingOperatorGeneration = missingEvidence{"the input does not show whether the new HyperShift operator postpones node replacements that its own changes would cause", "name the operator's image by the tag of a release, or use the live cluster"}
 )

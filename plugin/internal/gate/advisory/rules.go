@@ -14,7 +14,7 @@ const maxNamedPools = 5
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Rule[Assessment] {
-	return []model.Rule[Assessment]{controllerChangedRule, controllerAdvisoryRule, apiVersionRemovedRule}
+	return []model.Rule[Assessment]{controllerChangedRule, controllerAdvisoryRule, lostEditRule, apiVersionRemovedRule}
 }
 
 // Result holds the findings, and the evidence that is missing.

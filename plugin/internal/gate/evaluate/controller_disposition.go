@@ -18,6 +18,9 @@ func dispositionOf(c *objectChange, controllers advisory.Assessment) (Dispositio
 	if why := controllers.WhyVerdictNeeded(ref); why != "" {
 		return Unaccounted, why
 	}
+	if why := controllers.WhyEditIsLost(ref); why != "" && c.gatesUnknownEffect() {
+		return Unaccounted, why
+	}
 	if why := controllers.WhyUnreviewed(ref); why != "" && c.gatesUnknownEffect() {
 		return Unaccounted, why
 	}

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
@@ -51,18 +52,39 @@ func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []
 	}
 
 	out.assessment = advisory.Assess(advisory.Input{
-		Changes:    changes,
-		Existing:   mgmt.Existing(),
-		Desired:    mgmt.Desired,
-		Complete:   mgmt.Change.Live && mgmt.BaseIsComplete, // no other pools exist
-		Selects:    mgmt.NeedsVerdict,
-		AdjustSize: sizes.Resize,
-		Gates:      config.Settings.Gates,
-		Parameters: nodepool.Parameters{Now: config.Now},
+		Changes:      changes,
+		Existing:     mgmt.Existing(),
+		Desired:      mgmt.Desired,
+		Complete:     mgmt.Change.Live && mgmt.BaseIsComplete, // no other pools exist
+		Surroundings: sync.OnceValue(func() advisory.Surroundings { return surroundingsOf(mgmt) }),
+		Selects:      mgmt.NeedsVerdict,
+		AdjustSize:   sizes.Resize,
+		Gates:        config.Settings.Gates,
+		Parameters:   nodepool.Parameters{Now: config.Now},
 	})
 	out.result.Merge(out.assessment.Result())
 	out.pools = withUpgrades(pools, out.assessment.Verdicts())
 	return out
+}
+
+// newerControllerNotes says if a pool that the change concerns has a controller that is newer than the plugin knows.
+// A controller that the change itself upgrades has a finding that says so.
+func newerControllerNotes(mgmt management.Cluster, pools []verdict.Pool, findings []model.Finding) []model.NotEvaluated {
+	var concerned []*model.Object
+	for _, p := range pools {
+		definition := verdict.DefinitionOf(p.Rollout)
+		if o := mgmt.Latest(definition); o != nil && (!p.StartsNoRollout() || mgmt.Scope.IsAffected(definition)) {
+			concerned = append(concerned, o)
+		}
+	}
+	if len(concerned) == 0 {
+		return nil
+	}
+	all := mgmt.Desired
+	if mgmt.Base != nil {
+		all = mgmt.Base.With(mgmt.Desired.All()...)
+	}
+	return advisory.NewerControllers(all.All(), func() []string { return advisory.KindsOfPools(concerned, all) }, advisory.Changed(findings))
 }
 
 // baseIsSnapshotOrDump reports whether the base has pools or clusters that were saved by the snapshot

@@ -120,6 +120,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	// Pools whose inputs do not change are known not to roll by now. An upgraded controller may still roll them.
 	upgraded := withControllerChanges(mgmt, sizes, resolved.Pools, options.rulesConfig())
 	result.Merge(upgraded.result)
+	result.NotEvaluated = append(result.NotEvaluated, newerControllerNotes(mgmt, upgraded.pools, upgraded.result.Findings)...)
 
 	// The verdicts about the head are complete, so they can be compared with what happens if a unit
 	// syncs with only some of its new inputs.

@@ -1,0 +1,25 @@
+package install
+
+import (
+	"regexp"
+	"strings"
+)
+
+// gitHubOwner matches the owner in the address of a GitHub release, or of an image in GitHub's registry.
+var gitHubOwner = regexp.MustCompile(`^(?:[a-z]+://)?(?:(?:www\.)?github\.com|raw\.githubusercontent\.com|ghcr\.io)/([a-z0-9-]+)/`)
+
+// Fork returns the GitHub owner from which the controller is installed, if that is not the owner of the repository
+// that was reviewed. A fork may have tags of the same names with other code. Any other host may be a mirror, so it
+// gives "".
+func (in *Installation) Fork() string {
+	reviewedOwner, _, isKnown := strings.Cut(in.Controller.Repository, "/")
+	if !isKnown {
+		return ""
+	}
+	for _, field := range in.Build {
+		if m := gitHubOwner.FindStringSubmatch(strings.ToLower(field.Value)); m != nil && m[1] != reviewedOwner {
+			return m[1]
+		}
+	}
+	return ""
+}
