@@ -154,7 +154,7 @@ replay: SETUP = both
 replay: build
 	go run -C hack/replay . -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
 
-# The commits and releases of other projects since the revisions that we cite. See hack/upstream/README.md.
+# The changed functions and CRDs, and the releases, of other projects since the revisions that we cite. See hack/upstream/README.md.
 upstream:
 	@go run -C hack/upstream . -clones '$(abspath $(CLONES))'
 

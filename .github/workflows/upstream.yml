@@ -1,4 +1,4 @@
-# Fails if a project whose code we cite has newer commits or releases. See hack/upstream/README.md.
+# Fails if a project whose code we cite has changed it, or has newer releases. See hack/upstream/README.md.
 name: upstream
 on:
   schedule:
@@ -19,6 +19,6 @@ jobs:
       # The next step reports a repository that could not be cloned.
       run: |
         for repository in $(go run -C hack/upstream . -repositories); do
-          git clone --quiet --bare --filter=blob:none "https://github.com/$repository" "$RUNNER_TEMP/clones/${repository/\//+}" || true
+          git clone --quiet --bare "https://github.com/$repository" "$RUNNER_TEMP/clones/${repository/\//+}" || true
         done
     - run: make upstream CLONES="$RUNNER_TEMP/clones"

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -11,33 +12,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/clonedir"
 )
 
-// changes are what a repository has gained since a citation.
-type changes struct {
-	// commits have the form "HASH DATE SUBJECT", newest first.
-	commits  []string
-	releases []string
-}
-
-// changesSince fails if the clone cannot tell, so that missing input never counts as "no change".
-func changesSince(cited citation, clones string) (changes, error) {
+// changesSince lists what a maintainer must read: commits in the form "HASH DATE SUBJECT", changes of CRDs, or
+// releases. It fails if the clone cannot tell, so that missing input never counts as "no change".
+func changesSince(cited citation, clones string) ([]string, error) {
 	repository, err := openClone(clones, cited.Repository)
 	if err != nil {
-		return changes{}, err
+		return nil, err
 	}
 	if _, err := repository.git("rev-parse", "--verify", "--end-of-options", cited.Revision+"^{commit}"); err != nil {
-		return changes{}, fmt.Errorf("the clone lacks the revision %s; fetch all branches and tags", cited.Revision)
+		return nil, fmt.Errorf("the clone lacks the revision %s; fetch all branches and tags", cited.Revision)
 	}
 	if cited.kind == reviewedRelease {
-		releases, err := repository.releasesAbove(cited.Revision)
-		return changes{releases: releases}, err
+		return repository.releasesAbove(cited.Revision)
 	}
 
-	commits, err := repository.commitsSince(cited.Revision, cited.Files)
-	if err != nil {
-		return changes{}, err
+	branch := repository.defaultBranch()
+	if repository.isAncestor(branch, cited.Revision) && !repository.isAncestor(cited.Revision, branch) {
+		return nil, fmt.Errorf("the default branch of the clone ends before the revision %s; clone it again", cited.Revision)
 	}
-	releases, err := repository.releasesSince(cited.Revision)
-	return changes{commits: commits, releases: releases}, err
+
+	var changes []string
+	for _, file := range slices.Sorted(maps.Keys(cited.Functions)) {
+		found, err := repository.commitsToFunctions(cited.Revision, file, cited.Functions[file])
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, without(found, changes)...)
+	}
+	for _, folder := range cited.CRDs {
+		found, err := repository.crdChanges(cited.Revision, folder, cited.describedKinds)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, found...)
+	}
+	return changes, nil
 }
 
 // clone is the path of a git directory.
@@ -56,19 +65,10 @@ func openClone(clones, repository string) (clone, error) {
 	return clone(dir), err
 }
 
-// commitsSince lists the commits of the default branch that touch the paths.
-func (c clone) commitsSince(revision string, paths []string) ([]string, error) {
-	for _, path := range paths {
-		// git log accepts a mistyped path, and lists no commit for it.
-		if _, err := c.git("rev-parse", "--verify", revision+":"+path); err != nil {
-			return nil, fmt.Errorf("the revision %s has no path %s; correct the citation", revision, path)
-		}
-	}
-	branch := c.defaultBranch()
-	if c.isAncestor(branch, revision) && !c.isAncestor(revision, branch) {
-		return nil, fmt.Errorf("the default branch of the clone ends before the revision %s; clone it again", revision)
-	}
-	return c.git(append([]string{"log", "--no-follow", "--format=%h %cs %s", revision + ".." + branch, "--"}, paths...)...)
+// commitsSince lists the commits of the default branch that touch a file, newest first. A merge counts only if
+// it differs from all of its parents.
+func (c clone) commitsSince(revision, file string) ([]string, error) {
+	return c.git("log", "--no-follow", "--format=%h %cs %s", revision+".."+c.defaultBranch(), "--", file)
 }
 
 // defaultBranch avoids the HEAD of a work tree, which git fetch does not move, and which a maintainer may
@@ -84,14 +84,6 @@ func (c clone) defaultBranch() string {
 func (c clone) isAncestor(older, newer string) bool {
 	_, err := c.git("merge-base", "--is-ancestor", older, newer)
 	return err == nil
-}
-
-// releasesSince lists the releases above a release, or those that descend from any other revision.
-func (c clone) releasesSince(revision string) ([]string, error) {
-	if releaseTag.MatchString(revision) {
-		return c.releasesAbove(revision)
-	}
-	return c.releases("--contains", revision, "--no-merged", revision)
 }
 
 // releasesAbove compares versions, because a patch release is not an ancestor of the next minor release.
@@ -110,20 +102,25 @@ func (c clone) releasesAbove(reviewed string) ([]string, error) {
 // releaseTag matches v1.2.3 and v1.33.1+k3s1, but no prerelease.
 var releaseTag = regexp.MustCompile(`^v\d+\.\d+\.\d+(\+.+)?$`)
 
-// releases lists the releases that pass the filters of git tag, lowest first.
-func (c clone) releases(filters ...string) ([]string, error) {
-	tags, err := c.git(append([]string{"tag", "--list", "--no-column", "--sort=version:refname"}, filters...)...)
+// releases lists the releases, lowest first.
+func (c clone) releases() ([]string, error) {
+	tags, err := c.git("tag", "--list", "--no-column", "--sort=version:refname")
 	return slices.DeleteFunc(tags, func(tag string) bool { return !releaseTag.MatchString(tag) }), err
 }
 
 // git returns the lines of a command's output.
 func (c clone) git(args ...string) ([]string, error) {
+	out, err := c.output(args...)
+	return strings.FieldsFunc(out, func(r rune) bool { return r == '\n' }), err
+}
+
+func (c clone) output(args ...string) (string, error) {
 	var stderr bytes.Buffer
 	cmd := exec.Command("git", append([]string{"--git-dir", string(c)}, args...)...)
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
+		return "", fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
 	}
-	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
+	return string(out), nil
 }

@@ -19,17 +19,21 @@ const (
 type citation struct {
 	Repository string `yaml:"repository"`
 	Revision   string `yaml:"revision"`
-	// Files are the paths that were read. A reviewed release has none.
-	Files []string `yaml:"files"`
+	// Functions are the functions and methods that decide, by their file. CRDs are folders with
+	// CustomResourceDefinitions. A reviewed release has neither.
+	Functions map[string][]string `yaml:"functions"`
+	CRDs      []string            `yaml:"crds"`
 
-	kind    citationKind
-	citedIn string
+	// describedKinds are the kinds whose CRDs matter.
+	describedKinds []string
+	kind           citationKind
+	citedIn        string
 }
 
 type citationKind int
 
 const (
-	sourceCode      citationKind = iota // an entry of `sources`
+	sourceCode      citationKind = iota // an entry of sources.yaml
 	reviewedRelease                     // the field `reviewed` of a controller
 )
 
@@ -43,31 +47,50 @@ func readCitations(project fs.FS) ([]citation, error) {
 	return slices.Concat(sources, releases), err
 }
 
+// providerFile is the part of a provider's description that says what must be watched.
+type providerFile struct {
+	Sources []struct{ Repository string }
+	Kinds   []struct{ Kind string }
+}
+
+// readSources reads sources.yaml. It fails if that lacks a repository on which a provider's description is based.
 func readSources(project fs.FS) ([]citation, error) {
+	own, err := readYAML[struct {
+		Sources   []citation
+		Unwatched map[string]string
+	}](project, ownSources)
+	if err != nil {
+		return nil, err
+	}
 	files, err := findFiles(project, providerFiles)
 	if err != nil {
 		return nil, err
 	}
 
-	var citations []citation
-	for _, file := range append(files, contractFile, ownSources) {
-		content, err := readYAML[struct{ Sources []citation }](project, file)
+	var kinds []string
+	for _, file := range append(files, contractFile) {
+		description, err := readYAML[providerFile](project, file)
 		if err != nil {
 			return nil, err
 		}
-		for _, source := range content.Sources {
-			source.kind, source.citedIn = sourceCode, file
-			citations = append(citations, source)
+		for _, described := range description.Kinds {
+			kinds = append(kinds, described.Kind)
+		}
+		for _, source := range description.Sources {
+			isWatched := slices.ContainsFunc(own.Sources, func(cited citation) bool { return cited.Repository == source.Repository })
+			if !isWatched && own.Unwatched[source.Repository] == "" {
+				return nil, fmt.Errorf("%s is based on %s; add the functions that decide to %s", file, source.Repository, ownSources)
+			}
 		}
 	}
-	return citations, nil
+
+	for i := range own.Sources {
+		own.Sources[i].kind, own.Sources[i].citedIn, own.Sources[i].describedKinds = sourceCode, ownSources, kinds
+	}
+	return own.Sources, nil
 }
 
 func readReviewedReleases(project fs.FS) ([]citation, error) {
-	repositories, err := readYAML[struct{ Controllers map[string]string }](project, ownSources)
-	if err != nil {
-		return nil, err
-	}
 	files, err := findFiles(project, controllerFiles)
 	if err != nil {
 		return nil, err
@@ -75,7 +98,7 @@ func readReviewedReleases(project fs.FS) ([]citation, error) {
 
 	var citations []citation
 	for _, file := range files {
-		controllers, err := readYAML[[]struct{ Name, Reviewed string }](project, file)
+		controllers, err := readYAML[[]struct{ Name, Repository, Reviewed string }](project, file)
 		if err != nil {
 			return nil, err
 		}
@@ -83,11 +106,10 @@ func readReviewedReleases(project fs.FS) ([]citation, error) {
 			if controller.Reviewed == "" {
 				continue
 			}
-			repository, known := repositories.Controllers[controller.Name]
-			if !known {
-				return nil, fmt.Errorf("%s: the repository of the controller %s is unknown; add it to %s", file, controller.Name, ownSources)
+			if controller.Repository == "" {
+				return nil, fmt.Errorf("%s: the controller %s has no repository; add the one that was reviewed", file, controller.Name)
 			}
-			citations = append(citations, citation{Repository: repository, Revision: controller.Reviewed, kind: reviewedRelease, citedIn: file})
+			citations = append(citations, citation{Repository: controller.Repository, Revision: controller.Reviewed, kind: reviewedRelease, citedIn: file})
 		}
 	}
 	// A provider's controllers are released together.

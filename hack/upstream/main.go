@@ -1,4 +1,4 @@
-// Command upstream lists the commits and releases of other projects since the revisions that we cite.
+// Command upstream lists how the functions, CRDs and releases of other projects have changed since we read them.
 // It reads clones on disk, and downloads nothing. README.md says how to use it.
 package main
 
@@ -52,21 +52,17 @@ func report(out io.Writer, citations []citation, clones string) int {
 	var changed, notExamined []string
 	for _, cited := range citations {
 		heading := fmt.Sprintf("%s since %s (%s)", cited.Repository, cited.Revision, cited.citedIn)
-		found, err := changesSince(cited, clones)
+		lines, err := changesSince(cited, clones)
 		if err != nil {
 			notExamined = append(notExamined, heading+"\n  not examined: "+err.Error())
 			continue
-		}
-		lines := found.commits
-		if len(found.releases) > 0 {
-			lines = append(lines, "releases: "+strings.Join(found.releases, " "))
 		}
 		if len(lines) > 0 {
 			changed = append(changed, heading+"\n  "+strings.Join(lines, "\n  "))
 		}
 	}
 
-	fmt.Fprintf(out, "Cited revisions: %d with newer commits or releases, %d not examined, %d current\n",
+	fmt.Fprintf(out, "Cited revisions: %d with changes or newer releases, %d not examined, %d current\n",
 		len(changed), len(notExamined), len(citations)-len(changed)-len(notExamined))
 	for _, section := range slices.Concat(changed, notExamined) {
 		fmt.Fprintf(out, "\n%s\n", section)
