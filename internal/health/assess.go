@@ -165,6 +165,9 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 		a.Ending = text.EndWith(removeHooks)
 	}
 	a.Advice = a.Ending.Around(a.Advice)
+	if warning := text.WarningForSecondMember(analysis.Tree); warning != "" && !a.Ending.HasSteps() {
+		a.QuorumWarning, a.Notes = warning, slices.Insert(a.Notes, 0, warning)
+	}
 	a.LostConnection = analysis.Tree.LostConnection()
 
 	if diagnosis.Blamed != nil && diagnosis.Blamed.IsOverdue() {

@@ -45,6 +45,8 @@ type Assessment struct {
 	Notes []string
 	// Ending is the part of Advice that ends the incident, such as deleting a failed Machine.
 	Ending Ending
+	// QuorumWarning is the one of Notes that forbids a revert before the pool has numbered steps, or "".
+	QuorumWarning string
 	// RevertNotes are those of Notes that say what remains of a reverted update in place.
 	RevertNotes []string
 

@@ -17,21 +17,37 @@ const maxSpecFindings = 2
 func NewMachineFailsSilently(r *Report) bool { return r.newMachineFailsSilently }
 
 // AddSpecFindings lists what check finds about a pool's new machines beside the cause, and puts the fixes
-// before the general advice. The health and the cause stay, because a finding is only a prediction.
+// before the general advice, or into the last of the numbered steps. The health and the cause stay, because a finding is only a prediction.
 // missing are the templates that the input lacks, which a run against a cluster then reads.
 func AddSpecFindings(r *Report, findings []model.Finding, missing []model.Reference) {
 	r.specFindings = findings[:min(len(findings), maxSpecFindings)]
 	r.missingObjects = append(r.missingObjects, missing...)
 
 	a := &r.Assessment
-	for _, f := range slices.Backward(r.specFindings) {
-		message := "check finds " + f.Rule + ": " + chain.Sanitize(f.Message)
-		a.Also = slices.Insert(a.Also, 0, Link{Object: r.Pool, Reason: "FoundByCheck", Message: message})
+	advice := a.Ending.Within(a.Advice)
+	var also []Link
+	var fixes []string
+	for _, f := range r.specFindings {
+		message := f.Message
 		if f.Fix != nil {
-			// Such a fix is an edit of the spec, so it must follow the warning against that.
-			a.Advice = a.Ending.Around(lists.Distinct(slices.Insert(a.Ending.Within(a.Advice), 0, chain.Sanitize(standaloneFix(f)))))
+			fixes = append(fixes, chain.Sanitize(standaloneFix(f)))
+			if a.Ending.HasSteps() { // Some messages end in their fix, and the cause stands above the warning.
+				message = strings.TrimSuffix(message, "; "+f.Fix.Description)
+			}
 		}
+		also = append(also, Link{Object: r.Pool, Reason: "FoundByCheck", Message: "check finds " + f.Rule + ": " + chain.Sanitize(message)})
 	}
+	a.Also = append(also, a.Also...)
+
+	switch fixes = lists.Distinct(fixes); {
+	case len(fixes) == 0:
+		return
+	case a.Ending.HasSteps():
+		a.Ending = a.Ending.WithEdit(strings.Join(fixes, "; and "))
+	default:
+		advice = lists.Distinct(slices.Concat(fixes, advice))
+	}
+	a.Advice = a.Ending.Around(advice)
 }
 
 // standaloneFix returns a finding's fix for a reader who has not seen its message, to which a fix such as

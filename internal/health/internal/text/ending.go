@@ -1,6 +1,9 @@
 package text
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Ending is the advice that ends an incident once its cause is gone, such as deleting a failed Machine. A report
 // must not cut it.
@@ -9,6 +12,8 @@ type Ending struct {
 	Warning string
 	// Lines are one sentence, or else numbered steps, each of which may be followed by its command.
 	Lines []string
+	// editTime says when the numbered steps allow an edit of the spec.
+	editTime string
 }
 
 // EndWith returns an Ending of one sentence, or the zero value for "".
@@ -21,6 +26,13 @@ func EndWith(sentence string) Ending {
 
 // HasSteps reports whether the lines are numbered steps.
 func (e Ending) HasSteps() bool { return e.Warning != "" }
+
+// WithEdit adds an edit of the spec to the last step. Taken earlier, it would be the revert that the warning forbids.
+func (e Ending) WithEdit(edit string) Ending {
+	e.Lines = slices.Clone(e.Lines)
+	e.Lines[len(e.Lines)-1] += " " + e.editTime + strings.TrimSuffix(edit, ".") + "."
+	return e
+}
 
 // Around returns the whole advice: the warning, the advice for the cause, and the lines.
 func (e Ending) Around(advice []string) []string {

@@ -50,6 +50,25 @@ func (s memberStep) lines(text, command string) []string {
 // becauseOfQuorum ends a warning against a deletion and a revert. Both end the host, although it may vote in etcd.
 const becauseOfQuorum = ", because either can cost etcd its quorum."
 
+const (
+	afterAnyStop   = " If a step says to stop, run explain again."
+	editInLastStep = "If you correct the spec in this step, this is the likely edit: "
+)
+
+// WarningForSecondMember returns "" unless a control plane has one working member, and a second Machine that may
+// already vote without a Node. Ending that host costs the quorum, however young it is, so the warning cannot wait
+// for the Machine's time limit.
+func WarningForSecondMember(t *tree.Tree) string {
+	if !t.IsControlPlane() || t.HasExternalEtcd() || t.Deleting() || len(t.Machines) != 2 {
+		return ""
+	}
+	joining := lists.Filter(t.Machines, func(m *tree.Object) bool { return !m.HasJoined() })
+	if len(joining) != 1 || joining[0].LacksInstance() || joining[0].Deleting {
+		return ""
+	}
+	return kindAndName(joining[0].Object) + " may already vote in etcd. Until it has a Node, do not delete it and do not revert or correct the spec" + becauseOfQuorum
+}
+
 // stepsForMember ends the advice for a failed member of a control plane that the input does not prove spare. It
 // has no command that deletes the Machine, because etcd itself must decide when the user acts.
 //
@@ -72,17 +91,19 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 	situation = strings.ToUpper(situation[:1]) + situation[1:]
 	firstSteps := slices.Concat(
 		saveMachine.lines(howToSave(t, m), ""),
-		backUpEtcd.lines(", as docs/guides/recover.md describes", ""),
-		confirmFailure.lines(": run explain against the cluster. Go on only if that fresh report has these steps for this Machine, and take no break", ""),
+		backUpEtcd.lines(", as the recovery guide describes", ""),
+		confirmFailure.lines(": run explain against the cluster. Go on only if that fresh report has these steps for this Machine. "+
+			"Continue there after this step, and take no break", ""),
 	)
 	if t.HasExternalEtcd() {
 		return Ending{
 			Warning: situation + ". Do not delete it before the last step, because the cluster may need its API server. " +
-				"The steps have the numbers of the recovery guide, whose other steps do not apply to an external etcd.",
+				"The steps have the numbers of the recovery guide, whose other steps do not apply to an external etcd." + afterAnyStop,
+			editTime: editInLastStep,
 			Lines: slices.Concat(firstSteps,
 				checkHealth.lines(" of the API server on each host. Go on only if one answers on another Machine that is not being deleted, "+
 					"and either all others answer or this one is down too", ""),
-				finish.lines(" only if that check has passed. "+editOrDelete(t, m), "")),
+				finish.lines(": check the API servers again, and go on only if that check still succeeds. "+editOrDelete(t, m), "")),
 		}
 	}
 
@@ -93,9 +114,10 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 	tools := etcdToolsOf(t)
 	return Ending{
 		Warning: situation + ", and etcd may need it. Before the last step, do not delete it and do not " + forbidden +
-			becauseOfQuorum + tools.untestedNote(),
+			becauseOfQuorum + afterAnyStop + tools.untestedNote(),
+		editTime: editInLastStep,
 		Lines: slices.Concat(firstSteps, stepsInEtcd(tools, m),
-			finish.lines(": list the members again, and stop if one is on that host or on an unknown one. "+editOrDelete(t, m), "")),
+			finish.lines(": list the members again. Go on only if that works, and none is on that host or on an unknown one. "+editOrDelete(t, m), "")),
 	}
 }
 
@@ -103,7 +125,8 @@ func stepsForMember(t *tree.Tree, failed steps.Unmet) Ending {
 // hide a broken cloud controller manager: the Node would keep its taint, and each further Node would fail alike.
 func stepForNodeWithoutID(m *tree.Object) Ending {
 	return Ending{
-		Warning: "Do not delete " + kindAndName(m.Object) + ", and do not revert an edit of the control plane" + becauseOfQuorum,
+		Warning:  "Do not delete " + kindAndName(m.Object) + ", and do not revert an edit of the control plane" + becauseOfQuorum,
+		editTime: "Only after the Machine has its Node, make this edit: ",
 		Lines: saveMachine.lines(". If a cloud controller manager is meant to set the provider ID, repair that controller. "+
 			"Only if none is, set spec.providerID of "+kindAndName(m.Node.Object)+" in the workload cluster to the Machine's. "+
 			"In both cases, do nothing else and run explain again, because the Machine may then replace an old member", ""),
@@ -142,7 +165,8 @@ func stepsInEtcd(tools etcdTools, m *tree.Object) []string {
 
 	return slices.Concat(
 		listMembers.lines(" of the workload cluster's etcd"+tools.list.how+". Stop unless you see the host of another of its Machines", tools.list.command),
-		checkHealth.lines(tools.health.how+". Go on only if all other members are healthy, or if this Machine's is down too", tools.health.command),
+		checkHealth.lines(tools.health.how+". Go on only if all other members are healthy, or if this Machine's is down too. "+
+			"Otherwise stop, and first repair the member that is down, or take these steps for its Machine", tools.health.command),
 		prepareRemoval.lines(prepare, ""),
 		removeMember.lines(tools.remove.how+". Stop if etcd refuses or does not answer", tools.remove.command),
 	)
@@ -156,7 +180,7 @@ func mayHaveWrongSpec(t *tree.Tree, m *tree.Object) bool {
 // editOrDelete words the last action. A wrong spec must change first: a successor from that spec would vote too, and
 // a later revert would end its host unchecked.
 func editOrDelete(t *tree.Tree, m *tree.Object) string {
-	deletion := "delete the Machine in the management cluster"
+	deletion := "delete " + kindAndName(m.Object) + " in the management cluster"
 	if !m.HasJoined() { // Cluster API deletes only a Node that it has matched.
 		deletion += ", and after it any Node of its host"
 	}

@@ -136,7 +136,18 @@ func (p poolPage) head(s display.Style) pageSection {
 	if action := p.needForAction(); action != "" && p.manifest == nil {
 		head.entries = []paragraph{preformatted(title), {text: p.Summary}, {text: action}}
 	}
+	if warning := p.quorumWarning(); warning != "" { // A short terminal cuts later sections.
+		head.entries = append(head.entries, paragraph{text: warning})
+	}
 	return head
+}
+
+// quorumWarning returns the note that forbids a revert, or "".
+func (p poolPage) quorumWarning() string {
+	if p.report == nil || !slices.Contains(p.Notes, p.report.Assessment.QuorumWarning) {
+		return ""
+	}
+	return p.report.Assessment.QuorumWarning
 }
 
 // poolTitle returns a text such as "NodePool clusters/infra  Progressing for 30m".
@@ -226,7 +237,9 @@ func (p poolPage) waitDetails() []string {
 
 // notes returns the notes that no other section has.
 func (p poolPage) notes() []string {
-	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence && !slices.Contains(p.Advice, note) })
+	return lists.Filter(p.Notes, func(note string) bool {
+		return note != p.wait.Sentence && note != p.quorumWarning() && !slices.Contains(p.Advice, note)
+	})
 }
 
 // advice returns all that the user should do, as sentences and commands.

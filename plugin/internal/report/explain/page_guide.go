@@ -17,7 +17,7 @@ import (
 func (p poolPage) guideSection(s display.Style) pageSection {
 	isFailedRollout := p.Health == health.Stuck && (len(p.edits) > 0 || p.namesFailedMachine())
 	guide := project.FileURL("docs/guides/recover.md")
-	if !isFailedRollout && len(p.ending().Lines) == 0 || p.linksTo(guide) {
+	if !isFailedRollout && len(p.ending().Lines) == 0 && p.quorumWarning() == "" || p.linksTo(guide) {
 		return pageSection{}
 	}
 
