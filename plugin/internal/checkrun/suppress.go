@@ -62,7 +62,7 @@ func (req *Request) applySuppressions(doc *check.Check, change *pipeline.Change,
 
 	warnings := s.audit(doc.Findings())
 	if trust := req.Policy.baseTrust; trust != nil {
-		warnings = slices.Concat(trust.warnings, warnings) // those are about relaxed settings
+		warnings = slices.Concat(trust.warnings, req.Policy.permissionsLeftInJobs(change), warnings) // those are about edited settings
 	}
 	doc.Merge(model.Result{Findings: warnings})
 	doc.Result.Findings = withoutRepetitions(doc.Result.Findings)

@@ -1,0 +1,5 @@
+ignore:
+- rule: rollout/*
+  object: {namespace: prod}
+  actions: [scale-down]
+  reason: at night
