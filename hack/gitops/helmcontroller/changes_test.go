@@ -25,6 +25,30 @@ var changes = []change{
 		want:   shrinks,
 	},
 	{
+		name:   "an inline value overrides a targetPath",
+		before: repository(valuesAndScalars("{}"), release(fromGit, from(zoneByPath), webInZone("a"))),
+		edits:  release(fromGit, from(zoneByPath), webInZone("b")),
+		want:   rolls,
+	},
+	{
+		name:   "an inline value overrides a targetPath in the map of an earlier source",
+		before: repository(valuesAndScalars("pools: {web: {replicas: 4}}"), release(fromGit, from(valuesFile, sizeByPath), web)),
+		edits:  release(fromGit, from(valuesFile, sizeByPath), "values: {pools: {web: {replicas: 2}}}"),
+		want:   shrinks,
+	},
+	{
+		name:   "a later values file overrides a targetPath",
+		before: repository(valuesAndScalars("zone: a"), release(fromGit, from(zoneByPath, valuesFile), web)),
+		edits:  valuesAndScalars("zone: b"),
+		want:   rolls,
+	},
+	{
+		name:   "a targetPath overrides an inline value in a map that no other source has",
+		before: repository(valuesAndScalars("{}"), release(fromGit, from(sizeByPath), web)),
+		edits:  release(fromGit, from(sizeByPath), "values: {pools: {web: {replicas: 2}}}"),
+		want:   stays,
+	},
+	{
 		name:   "a pool is added",
 		before: repository(release(fromGit, web)),
 		edits:  release(fromGit, "values: {pools: {web: {replicas: 4}, gpu: {replicas: 1}}}"),

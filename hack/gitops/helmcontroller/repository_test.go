@@ -117,6 +117,21 @@ func values(folder, label, text string) files {
 	}
 }
 
+// These are entries of valuesFrom, for the ConfigMap of valuesAndScalars.
+const (
+	valuesFile = "{kind: ConfigMap, name: values}"
+	zoneByPath = "{kind: ConfigMap, name: values, valuesKey: zone, targetPath: zone}"
+	sizeByPath = "{kind: ConfigMap, name: values, valuesKey: size, targetPath: pools.web.replicas}"
+)
+
+func from(entries ...string) string { return "valuesFrom: [" + strings.Join(entries, ", ") + "]" }
+
+func valuesAndScalars(text string) files {
+	f := values("hub", watched, text)
+	f["hub/1-values.yaml"] = strings.Replace(f["hub/1-values.yaml"], "data: {", "data: {zone: a, size: '4', ", 1)
+	return f
+}
+
 func ociSource(folder, tag string) files {
 	return files{
 		"sync/" + folder + ".yaml": kustomization(folder),
