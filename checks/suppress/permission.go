@@ -25,8 +25,15 @@ func (i Ignore) permits(change model.PoolChange) bool {
 		return false
 	}
 	// Whoever lets "the cluster lab" shrink at night does not mean its etcd members.
-	if change.IsControlPlane && slices.Contains(change.Actions, model.ActionScaleDown) {
+	switch {
+	case !slices.Contains(change.Actions, model.ActionScaleDown):
+		return true
+	case change.IsControlPlane:
 		return i.Subject == change.Kind || i.Object.Kind == change.Kind
+	case change.HasMembers && change.Entry != "": // Workers have the same kind, so only the name tells.
+		return i.Subject == change.Entry
+	case change.HasMembers:
+		return i.Object.Name == change.Name
 	}
 	return true
 }

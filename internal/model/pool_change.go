@@ -17,6 +17,8 @@ type PoolChange struct {
 	// Kind is that of the pool, such as MachineDeployment.
 	Kind           string
 	IsControlPlane bool
+	// HasMembers is true for a control plane, and for a pool whose Machines are members of one.
+	HasMembers bool
 	// Entry names a pool in a Cluster's topology, as "MachineDeployment/ci". Any other pool has a Name instead.
 	Entry, Name string
 	// Removed is the old manifest of a pool that the change removes. Only it has that pool's labels.

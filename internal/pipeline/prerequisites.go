@@ -53,6 +53,9 @@ func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 	controllerChanged := len(controllerChanges(outcomes)) > 0 // an upgrade may roll any pool
 
 	for _, o := range outcomes {
+		if o.GroupKind == kinds.OpenShiftMachineSet && o.Changes() { // An autoscaler decides whether a higher size passes.
+			search.addKinds([]string{kinds.MachineAutoscaler.Kind})
+		}
 		isPoolOrCluster, isRemoved := kinds.HasVerdict(o.GroupKind), len(o.Desired) == 0
 		if !isPoolOrCluster || isRemoved {
 			continue

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -18,29 +19,46 @@ type MachineAutoscalers struct {
 	mayScaleAny bool
 }
 
-const machineAutoscalerKind = "MachineAutoscaler"
-
 // scaleTarget captures the name of a scaleTargetRef. It also finds one inside a Policy or a template.
 var scaleTarget = regexp.MustCompile(`(?s)\bscaleTargetRef\b.*?\bname["']?: *["']?([^\s"',}]*)`)
 
-// FindMachineAutoscalers searches the manifests in the units' revisions, because Unit.Objects omits that kind.
+// FindMachineAutoscalers reads the rendered objects, in which a patch or a chart may have computed the target. The
+// search of the source files only adds those that nothing renders, as in a Policy or a script.
 func FindMachineAutoscalers(units []*Unit) MachineAutoscalers {
 	found := MachineAutoscalers{targets: map[string]bool{}}
+	for _, u := range units {
+		for _, o := range u.Objects {
+			if o.GroupKind() == kinds.MachineAutoscaler {
+				found.add(o.Find("spec", "scaleTargetRef", "name").Text())
+				found.mayScaleAny = found.mayScaleAny || o.hasUnknownTarget()
+			}
+		}
+	}
 	for _, file := range filesOfAutoscalers(units) {
 		text, _ := file.graph.Tree.ReadFile(file.name) // A file that cannot be read has none.
-		if !bytes.Contains(text, []byte(machineAutoscalerKind)) {
+		if !bytes.Contains(text, []byte(kinds.MachineAutoscaler.Kind)) {
 			continue
 		}
 		for _, match := range scaleTarget.FindAllSubmatch(text, -1) {
-			target := string(match[1])
-			found.targets[target] = true
-			found.mayScaleAny = found.mayScaleAny || target == "" || strings.ContainsAny(target, "{$*&#<")
+			found.add(string(match[1]))
 		}
 	}
 	return found
 }
 
-// filesOfAutoscalers lists the files that may have a MachineAutoscaler. A plain file with only that kind is no unit.
+func (a *MachineAutoscalers) add(target string) {
+	a.targets[target] = true
+	a.mayScaleAny = a.mayScaleAny || target == "" || strings.ContainsAny(target, "{$*&#<")
+}
+
+// hasUnknownTarget reports whether a hidden value or a variable without a value decides the target of an autoscaler.
+func (o *Object) hasUnknownTarget() bool {
+	const target = "spec.scaleTargetRef.name"
+	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return model.IsAtOrBelow(target, field.Field) }) ||
+		slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return LacksValue(p) && model.IsAtOrBelow(target, p.Field) })
+}
+
+// filesOfAutoscalers lists the files that may have a MachineAutoscaler.
 func filesOfAutoscalers(units []*Unit) []fileInGraph {
 	var files []fileInGraph
 	isSearched := map[*Graph]bool{}
@@ -51,7 +69,7 @@ func filesOfAutoscalers(units []*Unit) []fileInGraph {
 		g, names := u.Graph(), u.node.inputFiles
 		if !isSearched[g] {
 			isSearched[g] = true
-			names = slices.Concat(names, g.ManifestsWith(machineAutoscalerKind))
+			names = slices.Concat(names, g.ManifestsWith(kinds.MachineAutoscaler.Kind))
 		}
 		files = append(files, lists.Map(names, func(name string) fileInGraph { return fileInGraph{g, name} })...)
 	}

@@ -111,7 +111,7 @@ func blankVariablesOf(o *Object) (texts string) {
 // name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
 	isCoreKind := gk.Group == ""
-	return !isCoreKind && gk != manifest.KappApp && gk != manifest.PackageInstall
+	return !isCoreKind && gk != kinds.MachineAutoscaler && gk != manifest.KappApp && gk != manifest.PackageInstall
 }
 
 // Merge adds what was rendered from a source. If that is another repository or commit, file names get its

@@ -52,6 +52,11 @@ func (in *Input) PoolChange(r rollout.Rollout) model.PoolChange {
 	}
 	change := DescribePool(r, actions...)
 	change.Removed = in.removedObject(r)
+	if isInTopology(r) {
+		change.HasMembers = r.HasMembersIn(in.Base.Find(model.Reference{GroupKind: model.ClusterKind, Namespace: r.Namespace, Name: r.Cluster}))
+	} else {
+		change.HasMembers = r.HasMembersIn(poolIn(in.Base, r))
+	}
 	return change
 }
 

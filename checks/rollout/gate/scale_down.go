@@ -38,7 +38,11 @@ func scaleDownSuffix(s *poolspec.ScaleDown) string {
 
 // hiddenSizeFinding returns the finding for a pool whose new size cannot be read.
 func (in *Input) hiddenSizeFinding(r rollout.Rollout) model.Finding {
-	message := "it is unknown whether " + poolName(r) + " loses machines, because its new size cannot be read"
+	size := "new size"
+	if r.GatedScaleDown.OnlyOldIsHidden {
+		size = "old size"
+	}
+	message := "it is unknown whether " + poolName(r) + " loses machines, because its " + size + " cannot be read"
 	advice := model.RealValuesAdvice
 	if variables := r.GatedScaleDown.Variables; len(variables) > 0 {
 		advice = model.SetVariablesAdvice(variables)

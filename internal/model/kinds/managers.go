@@ -24,6 +24,9 @@ var ControlPlaneMachineSet = model.GroupKind{Group: "machine.openshift.io", Kind
 // OpenShiftMachineSet is a pool of workers of the OpenShift Machine API.
 var OpenShiftMachineSet = model.GroupKind{Group: ControlPlaneMachineSet.Group, Kind: "MachineSet"}
 
+// MachineAutoscaler scales an OpenShiftMachineSet. Its own edits pass, so it has no role.
+var MachineAutoscaler = model.GroupKind{Group: "autoscaling.openshift.io", Kind: "MachineAutoscaler"}
+
 // ClusterVersion upgrades an OpenShift cluster, which restarts every node.
 var ClusterVersion = model.GroupKind{Group: "config.openshift.io", Kind: "ClusterVersion"}
 

@@ -10,6 +10,8 @@ type ScaleDown struct {
 	HiddenDigest string
 	// Variables, if any, lack the values without which the size cannot be read.
 	Variables []model.Placeholder
+	// OnlyOldIsHidden is true if the variables are those of the old size.
+	OnlyOldIsHidden bool
 	// From is the size before the change. It is nil if the input does not show the real size. FromAtMost
 	// is then the autoscaler's maximum, or 0 if that is unknown too.
 	From       *int

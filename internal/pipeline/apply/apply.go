@@ -75,6 +75,10 @@ type Outcome struct {
 	HiddenReplicaFields []string
 	// UnsetSizes are the variables without a value that the change puts into some of those fields, and that --set can supply.
 	UnsetSizes []model.Placeholder
+	// ReplacedVariables has, for those fields that lose such a variable, the size or maximum that takes its place.
+	ReplacedVariables map[string]string
+	// MayShrinkInvisibly is true if WhyMayChange may stand for a size or an autoscaler's limit.
+	MayShrinkInvisibly bool
 
 	// WhyDeletedIfRefused, if set, says why the object is deleted if the API server refuses its update, as
 	// under a Kustomization with spec.force.

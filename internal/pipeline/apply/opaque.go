@@ -2,6 +2,7 @@ package apply
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
@@ -57,10 +58,19 @@ func (o *Outcome) recordPossibleChange(field render.Opaque, keys []string, again
 	if render.AffectsMachines(keys) || mayLowerMaximum {
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueFieldMayChange.With(field.Field, field.Reason))
 		o.Remedy = cmp.Or(o.Remedy, field.Remedy)
+		o.MayShrinkInvisibly = o.MayShrinkInvisibly || mayLowerMaximum || !againstCluster && mayHoldSize(keys)
 	}
 	if !againstCluster && render.IsReplicas(keys) {
 		o.addHiddenReplicas(field)
 	}
+}
+
+// sizeKey matches the fields in which HyperShift and the providers keep a pool's limits, such as spec.autoScaling.
+var sizeKey = regexp.MustCompile(`(?i)scal(e|ing)|replicas|^max(Size|Count)$`)
+
+// mayHoldSize is also true for a whole section, such as the spec that a chart takes from a hidden value.
+func mayHoldSize(keys []string) bool {
+	return len(keys) <= 1 || slices.ContainsFunc(keys, sizeKey.MatchString)
 }
 
 // hasMaximumAt reports whether the head has an autoscaler's maximum in a field. Removing one deletes no machine.
@@ -105,6 +115,7 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	case !kinds.OwnsMachines(o.GroupKind): // not a pool
 	case field.Conditional:
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueReplicasMayBeDropped.With(field.Field, field.Reason))
+		o.MayShrinkInvisibly = true
 	case field.Masked, field.Encrypted:
 		o.HiddenReplicaFields = append(o.HiddenReplicaFields, field.Field)
 	}

@@ -1,11 +1,13 @@
 package apply
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -18,6 +20,7 @@ import (
 //	replicas: 6       replicas: ${N}   N may be zero
 //	replicas: ${M}    replicas: ${N}   N may be zero
 //	replicas: ${N}    replicas: ${N}   unchanged, unless Flux reads N from another source
+//	replicas: ${N}    replicas: 1      N may be larger, as it may be than an autoscaler's new maximum
 //	replicas: ${N}    no replicas      an update, which the rules judge
 func (o *Outcome) compareUnsetSizes() {
 	old, head := o.Old[0], o.RenderedInHead[0]
@@ -43,9 +46,38 @@ func (o *Outcome) compareUnsetSizes() {
 			o.HiddenReplicaFields = append(o.HiddenReplicaFields, size.variable.Field)
 		}
 	}
-	if slices.ContainsFunc(before, func(size unsetSize) bool { return !slices.ContainsFunc(after, size.isOfSamePool) }) {
-		o.escalate(effect{action: Update})
+	for _, size := range before {
+		if !slices.ContainsFunc(after, size.isOfSamePool) {
+			o.escalate(effect{action: Update})
+			o.recordReplacedVariable(size, head.Object.Object)
+		}
 	}
+}
+
+// recordReplacedVariable notes the size or the maximum that a pool gets in place of a variable. An encrypted source
+// is left to compareOpaqueFields.
+func (o *Outcome) recordReplacedVariable(old unsetSize, head *model.Object) {
+	pool := old.pool.in(head)
+	newSize := cmp.Or(
+		pool.Find("replicas").Text(),
+		pool.Find("autoScaling", "max").Text(),
+		pool.Find("metadata", "annotations", wellknown.AutoscalerMaxSizeAnnotation).Text(),
+	)
+	if old.pool.path == "spec" {
+		maximum, _ := head.Annotation(wellknown.AutoscalerMaxSizeAnnotation)
+		newSize = cmp.Or(newSize, maximum)
+	}
+	field := pool.Path() + ".replicas"
+	if newSize == "" || old.source.Encrypted || slices.Contains(o.HiddenReplicaFields, field) {
+		return
+	}
+
+	old.variable.Field = field // The index of an entry may change.
+	o.HiddenReplicaFields, o.UnsetSizes = append(o.HiddenReplicaFields, field), append(o.UnsetSizes, old.variable)
+	if o.ReplacedVariables == nil {
+		o.ReplacedVariables = map[string]string{}
+	}
+	o.ReplacedVariables[field] = newSize
 }
 
 // unsetSize is a variable without a value in the replicas of a pool.
@@ -84,6 +116,12 @@ func poolWithSizeAt(o *model.Object, field string) poolID {
 	return poolID{path: parent}
 }
 
-func (id poolID) existsIn(o *model.Object) bool {
-	return id.entry == "" || slices.ContainsFunc(o.Follow(id.path).Items(), func(entry model.Value) bool { return entry.Find("name").Text() == id.entry })
+// in returns the mapping that has the pool's replicas.
+func (id poolID) in(o *model.Object) model.Value {
+	if id.entry == "" {
+		return o.Follow(id.path)
+	}
+	return o.Follow(id.path).ItemWith("name", id.entry)
 }
+
+func (id poolID) existsIn(o *model.Object) bool { return id.entry == "" || id.in(o).Exists() }

@@ -108,6 +108,11 @@ func (c *Chart) EditedValueOfTemplates(before, after Keys) string {
 	if !c.Owns(before) && !c.Owns(after) {
 		return ""
 	}
+	return c.PossiblyEditedValue(before, after)
+}
+
+// PossiblyEditedValue is EditedValueOfTemplates for a file that may be for any chart.
+func (c *Chart) PossiblyEditedValue(before, after Keys) string {
 	for _, key := range slices.Sorted(maps.Keys(c.keys)) {
 		u := c.keys[key]
 		if !u.reachesPools || before[key].equal(after[key]) {

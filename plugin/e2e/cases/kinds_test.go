@@ -214,6 +214,22 @@ var deliveries = []delivery{
 			"hub/values.yaml": "#@data/values\n---\nimage: IMAGE\n",
 		}
 	}},
+	{name: "a name that ytt computes", isOpaque: true, files: func(m string) fileSet {
+		return fileSet{
+			"hub/a.yaml":      "#@ load(\"@ytt:data\", \"data\")\n---\n" + withName(m, "#@ data.values.name"),
+			"hub/values.yaml": "#@data/values\n---\nname: nodes\n",
+		}
+	}},
+	{name: "a name that Ansible computes", isOpaque: true, files: oneFile("roles/nodes/templates/a.yaml", func(m string) string {
+		return withName(m, `"{{ cluster_name }}"`)
+	})},
+}
+
+// withName replaces the first name in a manifest, which is the object's.
+func withName(manifest, name string) string {
+	before, rest, _ := strings.Cut(manifest, "name: ")
+	_, after, _ := strings.Cut(rest, "\n")
+	return before + "name: " + name + "\n" + after
 }
 
 // besidePool adds the settings, and a pool that no edit touches.

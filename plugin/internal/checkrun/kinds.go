@@ -41,6 +41,8 @@ func (r reader) readsKind(gk model.GroupKind) bool {
 		return true
 	case kinds.LooksLikePart(gk): // it looks like a template or configuration of machines
 		return true
+	case gk == kinds.MachineAutoscaler: // it decides whether a higher size of a MachineSet passes
+		return true
 	case r.hasPipe && kinds.MayBePart(gk): // a pool might refer to it, and a pipe cannot be read again
 		return true
 	case r.hasPipe && kinds.SelectsClusters(gk): // an ApplicationSet might depend on it

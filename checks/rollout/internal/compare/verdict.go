@@ -121,6 +121,20 @@ func (r Rollout) MayRoll() bool { return (r.Replaces() || r.Rolls == Unknown) &&
 // IsControlPlane reports whether the verdict is about a control plane.
 func (r Rollout) IsControlPlane() bool { return kinds.NamedLikeControlPlane(r.Kind) }
 
+// HasMembersIn reports whether the pool's Machines are members of a control plane, as those of Rancher's pools for
+// etcd are. definition is the pool's object or its Cluster, and may be nil.
+func (r Rollout) HasMembersIn(definition *model.Object) bool {
+	switch {
+	case r.IsControlPlane():
+		return true
+	case definition == nil:
+		return false
+	case r.Pool != "":
+		return poolspec.HasMemberLabel(r.TopologyEntry(definition))
+	}
+	return poolspec.HasMemberLabel(definition.Find("spec", "template"))
+}
+
 // IsCluster reports whether the verdict is about the deletion of a Cluster or HostedCluster.
 func (r Rollout) IsCluster() bool { return r.Kind == "Cluster" || r.Kind == "HostedCluster" }
 

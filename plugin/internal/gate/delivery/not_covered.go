@@ -16,7 +16,7 @@ func nodeClassExample(image string) model.Example {
 var notCovered = model.Meta{
 	ID: "rollout/not-covered", Severity: model.Warning,
 	Title: "The change edits an object of another node manager, such as Karpenter",
-	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener, Crossplane and the ClusterCurator of Advanced Cluster Management replace or restart nodes by their own rules. " +
+	Why: "Karpenter, the Machine Config Operator, OpenShift's Machine API and cluster upgrades, Hive, Gardener, Crossplane, kOps, the clouds' own operators and the ClusterCurator of Advanced Cluster Management replace or restart nodes by their own rules. " +
 		"The plugin does not know those rules, so its verdict says nothing about the nodes that these tools manage. " +
 		"Under a gate, a change that may reach a running node gets the error rollout/not-known instead, and needs an approval. " +
 		"The warning remains for a new pool or cluster, and if the base is the live cluster, from which these objects are not read.",

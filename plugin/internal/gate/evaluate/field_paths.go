@@ -38,6 +38,19 @@ func (f field) is(dotted string) bool {
 
 func stepMatches(wanted, step string) bool { return wanted == "*" || wanted == step }
 
+// shownPaths is paths, but gives only the section, such as spec, of a manifest in a Secret.
+func (c *objectChange) shownPaths(fields []field) []string {
+	if !c.isInSecret {
+		return paths(fields)
+	}
+	return lists.Distinct(lists.Map(fields, func(f field) string {
+		if section := f.path[0]; section == "spec" || section == "metadata" {
+			return section
+		}
+		return "a field"
+	}))
+}
+
 // paths returns the paths of fields as messages show them.
 func paths(fields []field) []string {
 	return lists.Distinct(lists.Map(fields, func(f field) string {

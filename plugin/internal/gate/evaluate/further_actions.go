@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -31,6 +32,9 @@ func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
 		for _, r := range poolsThatAnyDefinitionMayRoll(evaluated) {
 			found.add(verdict.KeyOf(&r), evaluated.mgmt.Scope.Folder, model.ActionReplace)
 		}
+		for _, r := range poolsThatMayShrinkInvisibly(evaluated) {
+			found.add(verdict.KeyOf(&r), evaluated.mgmt.Scope.Folder, model.ActionScaleDown)
+		}
 		for _, possible := range evaluated.alternatives.pools {
 			if r := possible.pool.Rollout; gatedHarmOf(possible.pool) != machinesStay {
 				found.add(verdict.KeyOf(r), evaluated.mgmt.Scope.Folder, gate.ActionsOf(*r)...)
@@ -38,6 +42,20 @@ func findFurtherActions(mgmtResults ...mgmtResult) furtherActions {
 		}
 	}
 	return found
+}
+
+// poolsThatMayShrinkInvisibly returns the pools with a limit that cannot be read and may change, as when its
+// ciphertext does. Their verdict is an unknown rollout, whose action is only replace.
+func poolsThatMayShrinkInvisibly(evaluated mgmtResult) []rollout.Rollout {
+	scope := evaluated.mgmt.Scope
+	holders := lists.FilterMap(scope.Outcomes(), func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.MayShrinkInvisibly })
+	if len(holders) == 0 {
+		return nil
+	}
+	users := scope.Dependencies().Users(holders...)
+	return lists.Filter(evaluated.allPools(evaluated.mgmt.Desired, evaluated.mgmt.Base), func(r rollout.Rollout) bool {
+		return users[verdict.DefinitionOf(&r)]
+	})
 }
 
 // poolsThatAnyDefinitionMayRoll returns the shrinking pools that are defined several times, and may roll. If the first

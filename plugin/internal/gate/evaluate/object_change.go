@@ -58,6 +58,9 @@ type objectChange struct {
 	// hasMachineAutoscaler is true for an edited MachineSet of OpenShift that another object may scale.
 	hasMachineAutoscaler bool
 
+	// isInSecret is true for a manifest in a Secret's data, whose deeper keys a report must not show.
+	isInSecret bool
+
 	// isGated is true if rollouts are limited.
 	isGated bool
 	// now is the time that the controllers are assumed to see.

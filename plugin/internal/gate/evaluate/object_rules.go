@@ -159,7 +159,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 	case isSelectedUnknownPart && c.mayChangeInvisibly():
 		return Unaccounted, c.hiddenChange
 	case isSelectedUnknownPart && !c.isHarmless():
-		return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
+		return Unaccounted, joinReasons(c.whyRelated, unknownEffect(c.shownPaths(c.fields)))
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
 	case !c.mayChangeInvisibly() && c.isHarmless():
@@ -175,7 +175,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 	case c.mayChangeInvisibly():
 		return Unaccounted, c.hiddenChange
 	}
-	return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
+	return Unaccounted, joinReasons(c.whyRelated, unknownEffect(c.shownPaths(c.fields)))
 }
 
 // mayRollReferrers reports whether the rules evaluate the object through the pools that use it.

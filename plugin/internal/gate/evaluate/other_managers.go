@@ -45,7 +45,7 @@ func (c *objectChange) whatMayReachNodes() string {
 	})
 	switch {
 	case len(edits) > 0:
-		return "the edit of " + lists.JoinAtMost(paths(edits), 3)
+		return "the edit of " + lists.JoinAtMost(c.shownPaths(edits), 3)
 	case c.mayChangeInvisibly():
 		return "a change that the manifests do not show: " + c.hiddenChange
 	}

@@ -155,6 +155,16 @@ func TestAnotherManagerGetsMoreNodes(t *testing.T) {
 		{"autoscaled AKS", pool(aks, "KubernetesClusterNodePool", "forProvider: {nodeCount: SIZE, enableAutoScaling: true}"), false},
 		{"AKS with limits", pool(aks, "KubernetesClusterNodePool", "forProvider: {nodeCount: SIZE, minCount: 1, maxCount: 30}"), false},
 		{"AKS that may be autoscaled", pool(aks, "KubernetesClusterNodePool", "forProvider: {nodeCount: SIZE, enableAutoScaling: '${AUTO}'}"), false},
+		{"the default pool of AKS", pool(aks, "KubernetesCluster", "forProvider: {defaultNodePool: [{nodeCount: SIZE}]}"), true},
+		{"an autoscaled default pool", pool(aks, "KubernetesCluster", "forProvider: {defaultNodePool: [{nodeCount: SIZE, maxCount: 30}]}"), false},
+		{"ACK", pool("eks.services.k8s.aws/v1alpha1", "Nodegroup", "scalingConfig: {desiredSize: SIZE, maxSize: SIZE}"), true},
+		{"the version of ACK", pool("eks.services.k8s.aws/v1alpha1", "Nodegroup", "version: '1.3SIZE'"), false},
+		{"Azure Service Operator", pool("containerservice.azure.com/v1api20240901", "ManagedClustersAgentPool", "count: SIZE"), true},
+		{"an autoscaled pool of it", pool("containerservice.azure.com/v1api20240901", "ManagedClustersAgentPool", "count: SIZE, enableAutoScaling: true"), false},
+		{"Config Connector", pool("container.cnrm.cloud.google.com/v1beta1", "ContainerNodePool", "nodeCount: SIZE"), true},
+		{"its autoscaled pool", pool("container.cnrm.cloud.google.com/v1beta1", "ContainerNodePool", "nodeCount: SIZE, autoscaling: {maxNodeCount: 30}"), false},
+		{"kOps", pool("kops.k8s.io/v1alpha2", "InstanceGroup", "minSize: SIZE, maxSize: SIZE"), true},
+		{"the image of kOps", pool("kops.k8s.io/v1alpha2", "InstanceGroup", "image: ubuntu-SIZE"), false},
 		{"an unknown provider", pool("nodes.example.crossplane.io/v1", "NodePool", "forProvider: {nodeCount: SIZE}"), false},
 	} {
 		two, three := strings.ReplaceAll(c.manifest, "SIZE", "2"), strings.ReplaceAll(c.manifest, "SIZE", "3")
@@ -167,6 +177,45 @@ func TestAnotherManagerGetsMoreNodes(t *testing.T) {
 		{"a size from a variable", machineSet("", "replicas: 2"), machineSet("", "replicas: '${SIZE}'"), false},
 		{"the workers of a Shoot swap", shoot("{name: a, maximum: 2}, {name: b, maximum: 9}"), shoot("{name: b, maximum: 3}, {name: a, maximum: 9}"), false},
 	}...))
+}
+
+func TestOnlySomeFieldsOfAClusterReachItsNodes(t *testing.T) {
+	version := func(spec string) string {
+		return object("config.openshift.io/v1", "ClusterVersion", "version", "spec: {"+spec+"}")
+	}
+	aks := func(fields string) string {
+		return object("containerservice.azure.upbound.io/v1beta2", "KubernetesCluster", "shop", "spec: {forProvider: {"+fields+"}}")
+	}
+	gke := func(fields string) string {
+		return object("container.gcp.upbound.io/v1beta2", "Cluster", "shop", "spec: {forProvider: {"+fields+"}}")
+	}
+	const update = "desiredUpdate: {version: 4.21.8}"
+
+	testAloneAndWrapped(t, []editOfManager{
+		{name: "another update", before: version(update), after: version("desiredUpdate: {version: 4.21.10}")},
+		{name: "a first update", before: version("channel: a"), after: version("channel: a, " + update)},
+		{name: "another channel", before: version("channel: a, " + update), after: version("channel: b, " + update), isHarmless: true},
+		{name: "the size of AKS's machines", before: aks("defaultNodePool: {vmSize: a}"), after: aks("defaultNodePool: {vmSize: b}")},
+		{name: "the version of AKS", before: aks(""), after: aks("kubernetesVersion: '1.34'")},
+		{name: "the tags of AKS", before: aks("tags: {a: b}"), after: aks("tags: {a: c}"), isHarmless: true},
+		{name: "the version of GKE", before: gke("nodeVersion: '1.33'"), after: gke("nodeVersion: '1.34'")},
+		{name: "the labels of GKE", before: gke(""), after: gke("resourceLabels: {a: b}"), isHarmless: true},
+	})
+
+	const unknown = "it is unknown which nodes"
+	changed := func(before, after string) sides { return sides{synced(web+before, ""), synced(web+after, "")} }
+	inClusterAPI := object(infrastructure, "AzureASOManagedMachinePoolTemplate", "pool",
+		"spec: {template: {spec: {resources: [{apiVersion: containerservice.azure.com/v1api20240901, kind: ManagedClustersAgentPool, spec: {vmSize: small}}]}}}")
+	database := object("rds.aws.upbound.io/v1beta1", "Cluster", "shop", "spec: {forProvider: {engine: aurora}}")
+	testScenarios(t, revisions, map[string]scenario{
+		"a new manifest asks for an update": {change: changed("", version(update)), blocked: unknown},
+		"a new manifest sets a channel":     {change: changed("", version("channel: a")), omits: "rollout/not-covered"},
+		"the update is withdrawn":           {change: changed(version(update), version("channel: a")), says: "it asks for no upgrade"},
+		"AKS is deleted":                    {change: changed(aks(""), ""), blocked: unknown},
+		"GKE is deleted":                    {change: changed(gke(""), ""), blocked: unknown},
+		"a database is deleted":             {change: changed(database, "")},
+		"a pool inside Cluster API":         {change: changed(inClusterAPI, with(inClusterAPI, "small", "large")), omits: "ManagedClustersAgentPool"},
+	})
 }
 
 func TestAMachineAutoscalerInAnotherFile(t *testing.T) {

@@ -186,7 +186,7 @@ func (c wrappedChange) shown() *model.Object {
 // entryOfWrapped returns the strictest entry for the objects of one name in one wrapper. Its approval covers them all.
 func entryOfWrapped(changes []wrappedChange, options Options) Change {
 	entries := lists.Map(changes, func(c wrappedChange) Change {
-		c.base, c.isGated = completeBase, options.Limits.Active()
+		c.base, c.isGated, c.isInSecret = completeBase, options.Limits.Active(), c.wrapper.hidesNames
 		classifyByKind(c.objectChange, options.MachineKinds)
 		o, entry := c.shown(), c.wrapper.entry
 		entry.Type, entry.Kind, entry.Namespace, entry.Name = Object, o.Kind, o.Namespace, o.Name

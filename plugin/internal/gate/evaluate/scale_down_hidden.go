@@ -29,15 +29,16 @@ func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []v
 			verdict.Sort(pools)
 		}
 
-		if pool.GatedScaleDown != nil && pool.GatedScaleDown.To != nil && *pool.GatedScaleDown.To == 0 {
-			continue // The pool is known to lose every machine.
+		if known := pool.GatedScaleDown; known != nil && known.To != nil && (*known.To == 0 || hidden.ReplacesVariable()) {
+			continue // The pool is known to lose every machine, or its new size needs an approval already.
 		}
 
 		scaleDown := poolspec.ScaleDown{
-			HiddenDigest: hiddenSizeDigest(hidden),
-			Variables:    hidden.Variables(),
-			Holder:       hidden.Outcome.Reference, // the object that has the replicas field
-			Position:     hidden.Warning().Position,
+			HiddenDigest:    hiddenSizeDigest(hidden),
+			Variables:       hidden.Variables(),
+			OnlyOldIsHidden: hidden.ReplacesVariable(),
+			Holder:          hidden.Outcome.Reference, // the object that has the replicas field
+			Position:        hidden.Warning().Position,
 		}
 		scaleDown.From, scaleDown.FromAtMost = sizes.Before(pool.Rollout)
 		// A hosted control plane has no machines, but its replicas still count.
@@ -72,6 +73,9 @@ func isSamePool(a, b *rollout.Rollout) bool {
 
 // hiddenSizeDigest identifies the new value without revealing it, so that an approval covers no other.
 func hiddenSizeDigest(hidden delivered.HiddenSize) string {
+	if newSize, replacesVariable := hidden.Outcome.ReplacedVariables[hidden.Field]; replacesVariable {
+		return hidden.Variables()[0].Text + " to " + newSize
+	}
 	head := hidden.Outcome.RenderedInHead[0]
 	var valueDigests []string
 	for _, opaque := range head.Opaque {

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"sync"
 
@@ -196,16 +197,37 @@ func (d scriptInputDetector) mayBeOnlyMachineSource(file pipeline.ChangedFile) b
 		return false
 	case !file.InBase() && d.headHasMachines():
 		return false // The file arrives together with the first rendered pools.
-	case d.baseHasOtherManagers() && !mayHaveMachineKey(file):
+	case d.baseHasOtherManagers() && !mayHaveMachineKey(file) && !d.setsValueOfOtherManagers(file):
 		return false // Those objects explain why the repository has a gate.
 	}
 	return file.ChangesValues()
 }
 
+// setsValueOfOtherManagers reports whether a file edits, adds or drops a value that a chart's template for another
+// node manager reads, whatever its name.
+func (d scriptInputDetector) setsValueOfOtherManagers(file pipeline.ChangedFile) bool {
+	before, after := file.ChangedKeys()
+	return slices.ContainsFunc(d.change.Units.HeadAndBase(), func(u *target.Unit) bool {
+		return !u.Pending && !u.Excluded && slices.ContainsFunc(u.Charts(), func(c render.Chart) bool {
+			keys := chart.OtherManagerKeys(u.Graph(), c)
+			return keys != nil && keys.PossiblyEditedValue(before, after) != ""
+		})
+	})
+}
+
+// wordOfNodes is far wider than the keys that start a block, because a file without one passes. The short words
+// must stand alone, since "dynamic" has "ami" in it.
+var wordOfNodes = regexp.MustCompile(`(?i:node|machine|worker|master|cluster|control.?plane|pool|image|version|release|instance|flavou?r|` +
+	`replica|size|kube|kernel|karpenter|openshift|ec2|user.?data|ignition|disk|volume|subnet|zone|taint|capacity|requirements|disruption|expire|tun(ed|ing))|` +
+	`(?:^|[^a-z])(?:ami|vm|os|sku|arch|cpu|gpu|min|max|count)s?(?:[^a-z]|$)|(?:Ami|AMI|Vm|VM|OS|Sku|SKU|Arch|Cpu|CPU|Gpu|GPU|Min|Max|Count)`)
+
 func mayHaveMachineKey(file pipeline.ChangedFile) bool {
+	hasSuchKey := func(document model.Value) bool {
+		return document.Any(func(key string, _ model.Value) bool { return wordOfNodes.MatchString(key) })
+	}
 	before, after := file.Manifests()
 	return slices.ContainsFunc([]*manifest.File{before, after}, func(f *manifest.File) bool {
-		return f != nil && (f.Err != nil || len(lists.FlatMap(f.Other, render.MachineKeysOf)) > 0)
+		return f != nil && (f.Err != nil || slices.ContainsFunc(f.Other, hasSuchKey) || len(lists.FlatMap(f.Other, render.MachineKeysOf)) > 0)
 	})
 }
 

@@ -28,15 +28,21 @@ func HiddenSizes(mgmt management.Cluster) []HiddenSize {
 	return out
 }
 
-// Variables lists the variables without a value that the change puts into the field.
+// Variables lists the variables without a value that the change puts into the field, or takes out of it.
 func (h HiddenSize) Variables() []model.Placeholder {
 	return lists.Filter(h.Outcome.UnsetSizes, func(p model.Placeholder) bool { return p.Field == h.Field })
 }
 
+// ReplacesVariable reports whether only the old size cannot be read.
+func (h HiddenSize) ReplacesVariable() bool { return h.Outcome.ReplacedVariables[h.Field] != "" }
+
 // Warning returns the finding that says that the pool may be scaled down.
 func (h HiddenSize) Warning() model.Finding {
 	warning := delivery.HiddenSize(syncplan.LastManifest(h.Outcome), h.Field)
-	if variables := h.Variables(); len(variables) > 0 {
+	switch variables := h.Variables(); {
+	case h.ReplacesVariable():
+		warning.Message = warning.Object.Kind + " " + warning.Object.Name + ": " + h.Field + " was " + variables[0].String() + ", which has no value, so the pool may be scaled down"
+	case len(variables) > 0:
 		warning.Position = variables[0].Position // The rendered manifest lacks the field.
 	}
 	return warning

@@ -55,7 +55,7 @@ func (s *Reader) assess(r *rollout.Rollout) (machines int, risk *Risk) {
 		return 0, nil // The replicas of a hosted control plane are pods, so only zero is a risk.
 	}
 
-	change := s.withAutoscalerRisks(r, before, after, compareSizes(before, after, isControlPlane(r)))
+	change := s.withAutoscalerRisks(r, before, after, compareSizes(before, after, r.HasMembersIn(before.object)))
 	onlyLarge := change.warning == "" && s.isLarge(r, change)
 	if onlyLarge {
 		change.warning = fmt.Sprintf("the pool is scaled from %d to %d, which deletes more than half of its machines", change.oldSize(), change.newSize)
@@ -105,7 +105,7 @@ func (s *Reader) isOrdinaryMaximum(r *rollout.Rollout, before, after size) bool 
 	maximum := *limits.Maximum()
 	// A default is no number that the user chose, and a maximum below the minimum contradicts it.
 	isDeliberate := limits.DefaultMax == 0 && maximum >= ptr.Deref(poolspec.Number(limits.Min), 0)
-	if !isDeliberate || maximum <= 0 || isControlPlane(r) || !after.scaling.Autoscaled() {
+	if !isDeliberate || maximum <= 0 || r.HasMembersIn(before.object) || !after.scaling.Autoscaled() {
 		return false
 	}
 
