@@ -95,7 +95,11 @@ func (c *objectChange) providerClusterChange() provider.ClusterChange {
 	if !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
 	}
-	change := provider.CompareCluster(manifest.ToMap(c.old), manifest.ToMap(c.new))
+	before, after := manifest.ToMap(c.old), manifest.ToMap(c.new)
+	if before == nil || after == nil { // JSON cannot hold one of its values, such as a very large number.
+		return provider.ClusterChange{Unclassified: paths(lists.Filter(c.fields, c.mayHaveEffect))}
+	}
+	change := provider.CompareCluster(before, after)
 	if ownership.IsFromCluster(c.old) && c.old.APIVersion == c.new.APIVersion {
 		// An object from the cluster also has fields that its controller filled in. Omitting those is no edit.
 		change.Unclassified = lists.Filter(change.Unclassified, c.touchesPath)
