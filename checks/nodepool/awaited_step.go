@@ -23,7 +23,7 @@ func (p *Pool) awaitedOperatorStep() *health.Fault {
 	if p.KubeletsCountAsOutdated() { // a known incompatibility: see kubeletMismatchReason
 		fault.Condition.Message += ": " + kubeletMismatchReason
 		fault.Limit = health.CompletionLimit
-		fault.Remedy = "the machines are up to date, so do not replace them; use a release of the HyperShift operator that works with the hosted cluster's release of Cluster API"
+		fault.Remedy = "the machines are up to date, so do not replace them; if the HyperShift operator is older than v0.1.87, upgrade it, because that release no longer reads this count"
 	}
 	return fault
 }
@@ -47,7 +47,7 @@ func completionFaults(p *Pool) []health.Fault {
 	message := "the rollout of " + p.WorkloadName() + " is complete, but the NodePool's " + strings.Join(describeOutdatedCompletionRecords(p), " and ") +
 		". The HyperShift operator normally records the completion at its next reconcile"
 	if p.KubeletsCountAsOutdated() {
-		message += ", but a known bug can prevent that: " + kubeletMismatchReason
+		message += ", but before v0.1.87, a known bug can prevent that: " + kubeletMismatchReason
 	}
 
 	f := p.FindingAt(p.Object, p.Object.Get("metadata", "annotations", AnnotationCompleted), "", message)

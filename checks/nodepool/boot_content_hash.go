@@ -42,10 +42,10 @@ func (p *Pool) hashMismatchRemedy(kind *content.Kind, tokenName string) string {
 
 // hasCurrentContentHash reports whether a token Secret is known to have the hash of the present content.
 func (p *Pool) hasCurrentContentHash(kind *content.Kind, tokenName string) bool {
-	state := content.Unknown
-	if token, found := p.Snapshot.Get(SecretKind, p.ControlPlaneNamespace, tokenName); found && p.HostedCluster != nil {
-		state, _ = kind.Compare(p.Snapshot, p.HostedCluster, token)
+	token, found := p.Snapshot.Get(SecretKind, p.ControlPlaneNamespace, tokenName)
+	if !found || p.HostedCluster == nil {
+		return false
 	}
-	editGivesNewToken := kind == content.TrustBundle && p.hashesTrustBundleContents()
-	return state == content.Unchanged || state == content.Unknown && editGivesNewToken
+	state, _ := kind.Compare(p.Snapshot, p.HostedCluster, token)
+	return state == content.Unchanged
 }

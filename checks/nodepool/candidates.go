@@ -22,7 +22,12 @@ func statesByLikelihood(p *Pool) []State {
 		rolling = conditionsShowAnyUpdate(p)
 	}
 
-	if rolling {
+	switch {
+	case !rolling && p.MayLoseWaitingEdit(): // The upgrade to generation C changes every older pool's payload.
+		return []State{
+			ManagementDrift, Steady, NewRollout, CompletedDrift, ContinuedRollout, SupersededRollout, AdoptedRollout,
+		}
+	case rolling:
 		return []State{
 			NewRollout, Rolling, ContinuedRollout, SupersededRollout, WillRoll, ManagementDrift, AdoptedRollout,
 			CompletedDrift, Steady, Settled,

@@ -15,12 +15,12 @@ func (l *linker) linkWorkload(p *Pool) {
 	o, ok := l.snapshot.Get(p.workloadKind(), p.ControlPlaneNamespace, p.Name)
 	belongs := ok && mayBelongTo(o, p)
 	if belongs && !isRevision(o) {
-		p.Workload = newWorkload(o, p.Object)
+		p.Workload = newWorkload(o)
 	}
 
 	for _, ms := range l.machineSetsByOwner[ownerKey{namespace: p.ControlPlaneNamespace, name: p.Name}] {
 		if mayBelongTo(ms, p) && p.UpgradeType == "Replace" {
-			p.Revisions = append(p.Revisions, newWorkload(ms, p.Object))
+			p.Revisions = append(p.Revisions, newWorkload(ms))
 		}
 	}
 	p.Machines = l.poolMachines(p)

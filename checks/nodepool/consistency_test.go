@@ -119,7 +119,7 @@ func verdictsAgainstState(p *Pool) string {
 // requireCoherent explains the pools of a snapshot as each generation.
 func requireCoherent(t *testing.T, s *model.Snapshot, params Parameters, what string) {
 	t.Helper()
-	for _, g := range []Generation{"", GenerationA, GenerationB, GenerationC} {
+	for _, g := range []Generation{"", GenerationA, GenerationC} {
 		params.Generation = g
 		for _, p := range NewFleet(s, params).Pools() {
 			p.Explain()

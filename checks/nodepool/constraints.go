@@ -62,11 +62,6 @@ func currentPayloadHasRequestedVersion(p *Pool) constraint {
 }
 
 func currentHashIsRecordedWithOtherRelease(w *World) bool {
-	if w.Generation == GenerationB {
-		// This design of the operator can write a new version to the MachineDeployment and keep the old
-		// payload, so the recorded versions prove nothing.
-		return false
-	}
 	onWorkload := w.currentIsDeployed() && w.isOtherRelease(w.DeployedVersion)
 	onNodePool := w.currentIsCompleted() && w.isOtherRelease(w.CompletedVersion)
 	return onWorkload || onNodePool

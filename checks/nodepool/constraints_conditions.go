@@ -111,5 +111,8 @@ func fitsNoUpdatePending(w *World) bool {
 	if !w.operatorHasRolloutHash() {
 		return true
 	}
+	if w.awaitsFirstBaseline() { // Without a baseline, the condition is always False.
+		return true
+	}
 	return !w.completedDiffersFromCurrent() || w.currentIsDeployed()
 }

@@ -40,7 +40,6 @@ func tableWorlds(g Generation) []struct {
 func TestDecideCoversTheTable(t *testing.T) {
 	want := map[Generation]map[State]int{
 		GenerationC: {Steady: 72, ManagementDrift: 72, CompletedDrift: 36, NewRollout: 122, AdoptedRollout: 12, ContinuedRollout: 14, SupersededRollout: 32},
-		GenerationB: {Steady: 72, ManagementDrift: 72, CompletedDrift: 36, NewRollout: 120, AdoptedRollout: 18, ContinuedRollout: 21, SupersededRollout: 21},
 	}
 	for generation, counts := range want {
 		worlds := tableWorlds(generation)
@@ -92,30 +91,28 @@ func TestOutdated(t *testing.T) {
 	tests := []struct {
 		name   string
 		change func(*World)
-		b, c   bool
+		want   bool
 	}{
-		{"settled", func(*World) {}, false, false},
-		{"full hash alone does not count", func(w *World) { w.CurrentHash = "h2" }, false, false},
-		{"release asked for", func(w *World) { w.RequestedVersion = "v2" }, true, true},
-		{"rollout hash moved", func(w *World) { w.RequestedConfigHash = "w2" }, true, true},
-		{"workload target differs", func(w *World) { w.RolloutHash = "r2" }, false, true},
-		{"pool marker differs", func(w *World) { w.Target, w.InProgress, w.RolloutHash = "", "r", "r2" }, true, true},
-		{"workload target outranks the marker in C", func(w *World) { w.InProgress = "old" }, true, false},
-		{"deployed release differs", func(w *World) { w.DeployedVersion = "v0" }, false, true},
-		{"release unknown to the workload", func(w *World) { w.DeployedVersion = "" }, false, false},
-		{"migration absorbs config", func(w *World) { w.Baseline, w.Target, w.RequestedConfigHash = "", "", "w2" }, false, false},
-		{"migration keeps releases", func(w *World) { w.Baseline, w.Target, w.RequestedVersion, w.DeployedVersion = "", "", "v2", "" }, true, true},
-		{"new pool", func(w *World) { w.Baseline, w.Target, w.CompletedKey, w.CompletedVersion = "", "", false, "" }, true, true},
-		{"empty completed key, never completed", func(w *World) { w.Baseline, w.Target, w.CompletedVersion = "", "", "" }, true, true},
+		{"settled", func(*World) {}, false},
+		{"full hash alone does not count", func(w *World) { w.CurrentHash = "h2" }, false},
+		{"release asked for", func(w *World) { w.RequestedVersion = "v2" }, true},
+		{"rollout hash moved", func(w *World) { w.RequestedConfigHash = "w2" }, true},
+		{"workload target differs", func(w *World) { w.RolloutHash = "r2" }, true},
+		{"pool marker differs", func(w *World) { w.Target, w.InProgress, w.RolloutHash = "", "r", "r2" }, true},
+		{"workload target outranks the marker", func(w *World) { w.InProgress = "old" }, false},
+		{"deployed release differs", func(w *World) { w.DeployedVersion = "v0" }, true},
+		{"release unknown to the workload", func(w *World) { w.DeployedVersion = "" }, false},
+		{"migration absorbs config", func(w *World) { w.Baseline, w.Target, w.RequestedConfigHash = "", "", "w2" }, false},
+		{"migration keeps releases", func(w *World) { w.Baseline, w.Target, w.RequestedVersion, w.DeployedVersion = "", "", "v2", "" }, true},
+		{"new pool", func(w *World) { w.Baseline, w.Target, w.CompletedKey, w.CompletedVersion = "", "", false, "" }, true},
+		{"empty completed key, never completed", func(w *World) { w.Baseline, w.Target, w.CompletedVersion = "", "", "" }, true},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			w := settled
 			tt.change(&w)
-			w.Generation = GenerationB
-			require.Equal(t, tt.b, w.isOutdated(), "B")
 			w.Generation = GenerationC
-			require.Equal(t, tt.c, w.isOutdated(), "C")
+			require.Equal(t, tt.want, w.isOutdated())
 		})
 	}
 }

@@ -115,8 +115,7 @@ func factText(f Fact) string {
 // to both the NodePool and the workload, and prefers the workload's copy.
 func (p *Pool) recordedRequest() Fact {
 	onWorkload, onNodePool := p.Hashes.WorkloadTarget, p.Hashes.InProgress
-	writesOnlyNodePool := p.Operator.Value == GenerationB // an earlier design of the operator
-	if writesOnlyNodePool || onWorkload.Absent() {
+	if onWorkload.Absent() {
 		return onNodePool
 	}
 	return onWorkload

@@ -14,8 +14,8 @@
 //  4. It decides in each of the rest. What all agree on is certain (explain.go).
 //  5. Package health finds blockers and stalls, and package hazards adds the findings.
 //
-// That document describes generation C of the operator. B is an earlier form of it, and A, which
-// every known release has, lacks the rollout hash (generation.go).
+// That document describes generation C of the operator, which HyperShift has from v0.1.87. Earlier
+// releases are of generation A, which lacks the rollout hash (generation.go).
 //
 // # Terms
 //
@@ -34,8 +34,8 @@
 //	while machines are replaced  Q        Q         P          Q
 //	after the rollout            Q        Q         Q          Q
 //
-// If only management-side content changes, generations B and C stay in the second row, and P stays
+// If only management-side content changes, generation C stays in the second row, and P stays
 // effective. The baseline is the rollout hash, without the version, of the last completed rollout.
 //
-// README.md describes unreleased builds of the operator, and what saved Secrets show.
+// README.md describes what saved Secrets show.
 package nodepool

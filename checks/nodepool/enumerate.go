@@ -52,9 +52,6 @@ func (e *Evidence) unknownChoices(w *World, secretHashes []string) []unknownChoi
 
 	// Newer operators also hash what the user requests. They compare that with its recorded value at the
 	// start of a rollout (target, in progress) and, without the version, at its end (baseline).
-	if w.Generation == GenerationB {
-		target = knownFact("", "this operator records no target")
-	}
 	rolloutHashes := assignKnownAndListUnknown(w, nil,
 		observedInput{input: inputRolloutHash, fact: hashes.Rollout},
 		observedInput{input: inputWorkloadTarget, fact: target, mayBeAbsent: true},

@@ -19,7 +19,7 @@ func randomEvidence(r *rand.Rand) Evidence {
 		return unknownFact("test")
 	}
 	e := Evidence{
-		Operator: Operator{Value: []Generation{GenerationA, GenerationB, GenerationC, GenerationBC, GenerationUnknown}[r.IntN(5)]},
+		Operator: Operator{Value: []Generation{GenerationA, GenerationC, GenerationUnknown}[r.IntN(3)]},
 		Hashes: Hashes{
 			Current: pick("h1", "h2", "h3"), Deployed: pick("", "h1", "h2"), Completed: pick("", "h1", "h2"),
 			Rollout: pick("r1", "r2"), WorkloadTarget: pick("", "r1", "r2"), InProgress: pick("", "r1", "r2"),
@@ -72,9 +72,6 @@ func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 	for _, g := range e.Operator.possibleGenerations() {
 		start := World{Generation: g, Workload: e.WorkloadExists == Yes, Janitor: true}
 		e.forEachCombination(&start, vars, func(w *World) {
-			if g == GenerationB {
-				w.Target = ""
-			}
 			if satisfies(w, constraints) {
 				states[decideWithoutPath(w).State] = true
 			}

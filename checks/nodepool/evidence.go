@@ -62,17 +62,16 @@ const notRecorded = "no object records it"
 // readEvidence reads what the objects state and what the user assumed. What conditions and Secrets only
 // imply is derived later.
 func readEvidence(p *Pool) Evidence {
-	keys := p.rolloutKeys()
 	e := Evidence{Operator: p.JudgeOperator()}
 	e.Hashes.Completed = p.annotationFact(AnnotationCompleted)
 	e.Hashes.CompletedConfig = p.annotationFact(AnnotationCompletedConfig)
-	e.Hashes.RolloutBaseline = p.annotationFact(keys.Baseline)
-	e.Hashes.InProgress = p.annotationFact(keys.InProgress)
+	e.Hashes.RolloutBaseline = p.annotationFact(AnnotationBaseline)
+	e.Hashes.InProgress = p.annotationFact(AnnotationInProgress)
 
 	e.CompletedKey = p.hasCompletedAnnotation()
 	e.WorkloadExists = p.workloadExists()
 	e.Hashes.Deployed = p.workloadFact("bootstrap.dataSecretName", func(w *Workload) string { return w.Hash })
-	e.Hashes.WorkloadTarget = p.workloadFact("annotation "+keys.Target, func(w *Workload) string { return w.Target })
+	e.Hashes.WorkloadTarget = p.workloadFact("annotation "+AnnotationTarget, func(w *Workload) string { return w.Target })
 
 	e.Hashes.Current = p.assumption(KeyHash)
 	if edit := p.Pass.laterEdit(); edit != "" && !e.Hashes.Current.Known {

@@ -31,6 +31,8 @@ func (p *Pool) pauseSuffix() string {
 	switch {
 	case !p.Paused() || p.Deleting():
 		return ""
+	case p.MayLoseWaitingEdit():
+		return " " + LostEditWarning
 	case p.Outdated == No && p.Rollout.Active == No: // no change is requested or rolling out
 		return " A change to the machine template would not show until the pool is unpaused."
 	}
@@ -65,7 +67,7 @@ func (p *Pool) stateSentence() string {
 	case Steady, Settled:
 		return p.steadySentence()
 	case ManagementDrift:
-		return fmt.Sprintf("No node rolls: only HyperShift itself changed the payload, and the operator keeps the pool on payload %s.", hashText(p.EffectiveHash))
+		return fmt.Sprintf("No node rolls: the operator sees no edit behind its newest payload, and keeps the pool on payload %s.", hashText(p.EffectiveHash))
 	case CompletedDrift:
 		return p.completedDriftSentence()
 	case Undetermined:

@@ -76,7 +76,7 @@ func TestSettledSentence(t *testing.T) {
 
 func TestWhyNothingIsOutdated(t *testing.T) {
 	assert.Contains(t, (&Pool{}).explainOutdated(No, nil), "no new release, configuration")
-	assert.Contains(t, (&Pool{}).explainOutdated(Yes, []*possibleWorld{{World: World{Generation: GenerationB, RequestedVersion: "a"}}}), "requested version")
+	assert.Contains(t, (&Pool{}).explainOutdated(Yes, []*possibleWorld{{World: World{Generation: GenerationC, RequestedVersion: "a"}}}), "requested version")
 }
 
 func TestWhetherMachinesRoll(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -40,9 +39,6 @@ const (
 	AnnotationProxyImage = annotationPrefix + "haproxy-image"
 	// AnnotationTemplate names the completed machine template.
 	AnnotationTemplate = annotationPrefix + "nodePoolPlatformMachineTemplate"
-	// annotationHashVersion names the hash scheme; absent means v1. From v2 on, the contents of trust
-	// bundles are hashed too.
-	annotationHashVersion = annotationPrefix + "nodePoolConfigHashVersion"
 	// AnnotationInPlaceTarget is the full hash asked of the in-place upgrader.
 	AnnotationInPlaceTarget = annotationPrefix + "nodePoolTargetConfigVersion"
 	// AnnotationInPlaceProgress and AnnotationInPlaceFailed hold free text.
@@ -54,21 +50,6 @@ const (
 	// AnnotationRotated is when the token was last made, RFC 3339.
 	AnnotationRotated = annotationPrefix + "last-token-generation-time"
 )
-
-// rolloutKeys returns the annotation keys under which the pool's operator records rollout hashes.
-func (p *Pool) rolloutKeys() hosted.RolloutKeys {
-	if p.Workload == nil {
-		return hosted.RolloutKeysOf(p.Object)
-	}
-	return hosted.RolloutKeysOf(p.Object, p.Workload.Object)
-}
-
-// ContentCounts reports whether a NodePool's hashes cover the contents of trust bundles, not only their
-// names. The formulas of that scheme are not known. Source: HyperShift pull request 9007.
-func ContentCounts(pool *model.Object) bool {
-	scheme, _ := pool.Annotation(annotationHashVersion)
-	return scheme != "" && scheme != "v1"
-}
 
 // Relevant reports whether objects of the kind can matter to an explanation;
 // readers drop the others early.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/ordinary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
@@ -39,6 +40,9 @@ func stateActions(p *Pool) []string {
 
 	switch p.State {
 	case Undetermined: // the objects fit several states
+		if ordinary.IsRollout(p.Candidates) {
+			return rolloutActions(p)
+		}
 		return undeterminedActions(p)
 	case Deleting:
 		return deletingActions(p)
@@ -142,7 +146,7 @@ func driftActions(p *Pool) []string {
 		return append(out, "The operator next records "+p.Hashes.Deployed.Value+" as completed, and refreshes its Secrets from then on.")
 	}
 
-	out := []string{"No node is replaced, because only HyperShift itself changed the payload. New machines still get payload " + hashText(p.EffectiveHash) + "."}
+	out := []string{"No node is replaced, because the operator sees no edit behind its newest payload. New machines still get payload " + hashText(p.EffectiveHash) + "."}
 	if p.WorkloadExists == No && p.ManagesMachines {
 		out = append(out, "The next reconcile recreates "+p.WorkloadName()+" with that payload.")
 	}

@@ -62,7 +62,7 @@ type simSecret struct {
 func newOperator(seed uint64) *operator {
 	r := rand.New(rand.NewPCG(seed, 7))
 	return &operator{
-		r: r, generation: []Generation{GenerationA, GenerationB, GenerationC, GenerationC}[r.IntN(4)],
+		r: r, generation: []Generation{GenerationA, GenerationC, GenerationC, GenerationC}[r.IntN(4)],
 		clock:      time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC),
 		conditions: map[string]simCondition{}, secrets: map[string]*simSecret{}, specGeneration: 1, cluster: 1, clusterSeen: 1, unsettled: true,
 	}
@@ -126,6 +126,27 @@ func (o *operator) step() {
 	default:
 		o.pass()
 	}
+}
+
+// upgradeDuringPausedRollout leads to AdoptedRollout, which lasts for only one pass and so is rare by chance.
+func (o *operator) upgradeDuringPausedRollout() {
+	o.generation = GenerationA
+	for !o.completed {
+		o.pass()
+		o.done = o.exists
+	}
+
+	o.clock = o.clock.Add(time.Hour)
+	o.release++
+	o.specGeneration++
+	for o.deployed != o.version() {
+		o.pass()
+	}
+
+	o.paused, o.generation = true, GenerationC
+	o.specGeneration++
+	o.management++
+	o.pass()
 }
 
 // janitor handles an event of every secret.
@@ -220,7 +241,7 @@ func (o *operator) seed() {
 		o.crc = o.rw()
 	}
 	inFlight := o.exists && (w.DeployedHash != o.c || o.s != o.deployed)
-	if o.generation != GenerationC || !inFlight {
+	if !inFlight {
 		return
 	}
 	switch {
@@ -252,9 +273,7 @@ func (o *operator) workDual(effective string) {
 	target := SecretName(UserDataSecret, "workers", effective)
 	changed := !o.exists || w.RequestedVersion != w.DeployedVersion || o.reference != target
 	if gate {
-		if o.generation == GenerationC {
-			o.wt = w.RolloutHash
-		}
+		o.wt = w.RolloutHash
 		if o.r.IntN(10) > 0 { // else the NodePool's patch is lost
 			o.ip = w.RolloutHash
 		}
@@ -392,6 +411,10 @@ func WithLessEvidence(t *testing.T, compare Comparison) {
 	states := map[State]int{}
 	for seed := range uint64(250) {
 		o := newOperator(seed)
+		if seed%10 == 0 {
+			o.upgradeDuringPausedRollout()
+			states[checkSnapshot(t, seed, o, compare)]++
+		}
 		for range 6 {
 			for range 2 + o.r.IntN(8) {
 				o.step()

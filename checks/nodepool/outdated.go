@@ -41,13 +41,6 @@ func (w *World) outdatedChecks() [5]outdatedCause {
 	request := outdatedCause{causeRequest, w.specChangedSinceRolloutStart()}
 	newPool := outdatedCause{causeNew, w.awaitsFirstBaseline() && !w.CompletedKey}
 	baseline := outdatedCause{causeBaseline, w.configChangedSinceCompletion()}
-	switch {
-	case w.Generation == GenerationB && w.awaitsFirstBaseline():
-		return [5]outdatedCause{newPool, version}
-	case w.Generation == GenerationB:
-		return [5]outdatedCause{version, baseline, request}
-	}
-
 	deployed := outdatedCause{causeDeployed, w.Workload && w.workloadHasOtherVersion()}
 	return [5]outdatedCause{deployed, request, newPool, version, baseline}
 }

@@ -44,12 +44,8 @@ func hashNotes(p *Pool) []string {
 }
 
 // Formulas returns the possible hash suffixes for a release and the HostedCluster's current
-// configuration, that of the latest operator first. It returns nil if the pool's hash scheme is not known.
+// configuration, that of the latest operator first.
 func (p *Pool) Formulas(version string) []payload.Variant {
-	if p.hashesTrustBundleContents() {
-		return nil
-	}
-
 	type cacheKey struct {
 		cluster *model.Object
 		suffix  payload.Suffix

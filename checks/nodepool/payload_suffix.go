@@ -16,9 +16,6 @@ func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, missing st
 	if p.HostedCluster == nil {
 		return in, "the hash includes names from HostedCluster " + p.ClusterName + ", which is not in the input"
 	}
-	if p.hashesTrustBundleContents() {
-		return in, "the NodePool's hash version is not v1, and its formula is unknown"
-	}
 
 	versions := p.payloadVersions(s)
 	if len(versions) == 0 {

@@ -10,7 +10,7 @@ import (
 // is deployed.
 func TestPassOfANewRelease(t *testing.T) {
 	w := World{
-		Generation: GenerationB, Workload: true, CompletedKey: true, CurrentHash: "h", DeployedHash: "c", CompletedHash: "c",
+		Generation: GenerationC, Workload: true, CompletedKey: true, CurrentHash: "h", DeployedHash: "c", CompletedHash: "c",
 		RequestedVersion: "4.19.0", DeployedVersion: "4.18.5", CompletedVersion: "4.18.5", RequestedConfigHash: "w", Baseline: "w",
 	}
 	migrated, moving := w, w

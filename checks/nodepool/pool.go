@@ -96,8 +96,6 @@ func (p *Pool) inputHasAllSecrets() bool { return p.Has.Secrets }
 // inputHasAllWorkloads reports the same for the pool's MachineDeployment or MachineSet.
 func (p *Pool) inputHasAllWorkloads() bool { return p.Has.Workload }
 
-func (p *Pool) hashesTrustBundleContents() bool { return ContentCounts(p.Object) }
-
 // ID returns "namespace/name", the value of wellknown.NodePoolAnnotation on the pool's objects.
 func (p *Pool) ID() string { return p.Namespace + "/" + p.Name }
 

@@ -31,3 +31,14 @@ func (p *Pool) rolloutEffect() string {
 	}
 	return "replaces " + machines
 }
+
+// MayLoseWaitingEdit reports whether the operator was upgraded to generation C while the pool was paused or
+// blocked. Its first complete reconcile records the present spec as the baseline, whatever the nodes have.
+func (p *Pool) MayLoseWaitingEdit() bool {
+	hasNoBaseline := p.Hashes.RolloutBaseline.Absent() && p.Hashes.Completed.Set()
+	return p.Operator.DualHash() && hasNoBaseline && p.isPausedOrBlocked() && p.ManagesMachines
+}
+
+// LostEditWarning says what MayLoseWaitingEdit means for the user.
+const LostEditWarning = "When the pool continues, the upgraded operator takes its present configuration as rolled out. " +
+	"If an edit of the configuration is waiting, it reaches the nodes only with your next edit or release."

@@ -37,7 +37,7 @@ func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 		return sp.outcomeWhileStopped(s, w)
 	case s.name == SecretName(s.role, sp.pool.Name, w.Effective):
 		return sp.outcomeOfEffective(s, w)
-	case !s.isInInput():
+	case !sp.exists(s, w):
 		return sp.outcomeIfAbsent(s, w)
 	case sp.isRetiredByReconcile(s, w) && !sp.isRetainedByPlatform(s):
 		return sp.outcomeOfRetired(s)
@@ -63,26 +63,20 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 	return secretOutcome{Fate: Created, because: "the operator creates this Secret at the next reconcile if it is missing"}
 }
 
-// outcomeIfAbsent handles a Secret of the deployed or completed payload that the input lacks. Unless the
-// input has all Secrets, it assumes that the Secret exists.
-func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
-	ofDeployedPayload := s.hasHash(w.DeployedHash)
-	ofCompletedPayload := s.hasHash(w.CompletedHash)
+// exists reports whether a Secret is in the input, or is assumed to exist. That is so for the Secrets of the
+// deployed and the completed payload, unless the input has all Secrets.
+func (sp secretPredictor) exists(s secretRef, w *possibleWorld) bool {
+	wasInUse := s.hasHash(w.DeployedHash) || s.hasHash(w.CompletedHash)
+	return s.isInInput() || wasInUse && !sp.pool.inputHasAllSecrets()
+}
 
+// outcomeIfAbsent handles a Secret that does not exist, and that no reconcile creates.
+func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case sp.pool.inputHasAllSecrets() && ofDeployedPayload:
+	case s.hasHash(w.DeployedHash):
 		return secretOutcome{Fate: Missing, because: sp.pool.WorkloadName() + " needs this Secret, but the Secret does not exist, and the operator maintains only those of another payload"}
-	case sp.pool.inputHasAllSecrets() && ofCompletedPayload:
+	case s.hasHash(w.CompletedHash):
 		return secretOutcome{Fate: Deleted, because: "this Secret belongs to the last completed rollout, and was already deleted"}
-	case sp.isRetiredByReconcile(s, w):
-		if sp.isRetainedByPlatform(s) {
-			return secretOutcome{Fate: Kept, because: "on this platform, the operator keeps the user data of the last completed rollout while machines may use it"}
-		}
-		return sp.outcomeOfRetired(s)
-	case ofDeployedPayload:
-		return sp.outcomeOfUnmaintainedDeployed(w)
-	case ofCompletedPayload && w.operatorHasRolloutHash(): // Only newer operators have that hash.
-		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of the last completed rollout"}
 	}
 	return secretOutcome{Fate: UnknownFate, because: "this Secret is not in the input, and the operator does not maintain it"}
 }

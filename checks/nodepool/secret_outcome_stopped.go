@@ -3,9 +3,8 @@ package nodepool
 // outcomeWhileStopped applies while reconciles stop before they write Secrets. Only the janitor and the
 // ignition server still act.
 func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
-	assumedToExist := s.hasHash(w.DeployedHash) && !sp.pool.inputHasAllSecrets()
 	switch {
-	case !s.isInInput() && !assumedToExist:
+	case !sp.exists(s, w):
 		return sp.outcomeIfAbsentWhileStopped(s, w)
 	case s.hasExpiry():
 		return sp.outcomeOfExpiringToken(s)
@@ -21,9 +20,7 @@ func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) sec
 
 // outcomeIfAbsentWhileStopped handles a Secret that the input lacks, and that no reconcile will create.
 func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
-	needed := s.hasHash(w.DeployedHash) || s.hasHash(w.Effective)
-	mayExistUnseen := s.hasHash(w.CompletedHash) && !sp.pool.inputHasAllSecrets()
-	if needed && !mayExistUnseen {
+	if s.hasHash(w.DeployedHash) || s.hasHash(w.Effective) {
 		return secretOutcome{Fate: Missing, because: "this Secret is needed, but is not created while " + sp.stop.Message}
 	}
 	return sp.outcomeIfAbsent(s, w)

@@ -43,7 +43,7 @@ func (sp secretPredictor) referrerNeeds(referrer *model.Object, role SecretRole)
 	if referrer.GroupKind() == model.MachineKind {
 		return role == UserDataSecret || newMachine(referrer).Node == ""
 	}
-	return newWorkload(referrer, sp.pool.Object).hasReplicas()
+	return newWorkload(referrer).hasReplicas()
 }
 
 // showsAllMachines reports whether the input has every Machine of the pool, and every MachineSet that

@@ -70,11 +70,11 @@ func (w *World) configChangedSinceCompletion() bool {
 func (w *World) isUpdating() bool { return w.versionNotCompleted() || w.configChangedSinceCompletion() }
 
 // recordedRequest is the operator's inProgress: the rollout hash for which the last rollout was started.
-// The newest design, generation C, annotates both the workload and the NodePool with it. It prefers the
+// The operator annotates both the workload and the NodePool with it. It prefers the
 // workload's, because the update of the NodePool can fail after the rollout has started.
 func (w *World) recordedRequest() string {
 	onWorkload, onNodePool := w.Target, w.InProgress
-	if w.Generation == GenerationC && onWorkload != "" {
+	if onWorkload != "" {
 		return onWorkload
 	}
 	return onNodePool

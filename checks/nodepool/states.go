@@ -12,7 +12,7 @@ import (
 // reached all nodes).
 type State string
 
-// The seven states of an operator with a rollout hash (generations B and C). That hash covers only what
+// The seven states of an operator with a rollout hash (generation C). That hash covers only what
 // users request, and omits the management-side content that the operator adds.
 const (
 	// Steady means that no change is requested, and that no recorded payload differs from the current one.
@@ -98,8 +98,8 @@ func rolloutState(w *World, ask recorder) State {
 		return NewRollout
 	}
 
-	// A payload of another release is never kept. Generation B lacks this step.
-	if w.Generation != GenerationB && ask(AskVersionDiffers, w.workloadHasOtherVersion()) {
+	// A payload of another release is never kept.
+	if ask(AskVersionDiffers, w.workloadHasOtherVersion()) {
 		if ask(AskDeployedAhead, w.deployedDiffersFromCompleted()) {
 			return SupersededRollout
 		}

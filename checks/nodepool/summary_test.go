@@ -137,10 +137,6 @@ func TestSummaryOfARollout(t *testing.T) {
 			want:  "[ManagementDrift",
 			hint:  "newer objects",
 		},
-		"V2 annotations beside leftovers": {
-			edits: []string{"RolloutConfig: ", "RolloutConfigV2: ", "nodePoolCurrentConfig: 3c41d09e", "nodePoolCurrentRolloutConfig: 27aa05cd"},
-			want:  selected,
-		},
 		"generation A, selected Secrets": {
 			edits: generationA,
 			want:  "kept for payload d19f3a58 for now; 6e02b7c4 expires (possibly Rolling) [Rolling WillRoll]",

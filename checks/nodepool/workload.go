@@ -2,7 +2,6 @@ package nodepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -39,7 +38,7 @@ type Counters struct {
 // bothCounted reports whether two counters are present, so that they can be compared.
 func bothCounted(a, b *int) bool { return a != nil && b != nil }
 
-func newWorkload(o, pool *model.Object) *Workload {
+func newWorkload(o *model.Object) *Workload {
 	spec := o.Get("spec", "template", "spec")
 	w := &Workload{
 		Object:    o,
@@ -50,7 +49,7 @@ func newWorkload(o, pool *model.Object) *Workload {
 		Counters:  readCounters(o),
 	}
 	w.Hash = referenceHash(w.Reference)
-	w.Target, _ = o.Annotation(hosted.RolloutKeysOf(pool, o).Target)
+	w.Target, _ = o.Annotation(AnnotationTarget)
 	w.OnDelete = poolspec.OwnStrategy(o).OnDelete()
 	return w
 }

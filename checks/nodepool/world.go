@@ -15,8 +15,8 @@ import "strings"
 // The workload is the MachineDeployment or MachineSet that the operator creates for the pool.
 // "" means absent.
 type World struct {
-	// Generation is the operator's design. The oldest, A, rolls nodes whenever the full hash changes. B rolls
-	// them only if the rollout hash does. C also records that hash on the workload, as Target.
+	// Generation is the operator's design. A rolls nodes whenever the full hash changes, and C only if the
+	// rollout hash does.
 	Generation Generation
 
 	// Full hashes cover the whole ignition payload, and name its Secrets.
@@ -72,7 +72,7 @@ func (w *World) deploy(hash string) {
 	w.set(inputDeployedHash, hash)
 	w.set(inputDeployedVersion, w.RequestedVersion)
 	w.InProgress = w.RolloutHash
-	if w.Generation == GenerationC {
+	if w.operatorHasRolloutHash() {
 		w.Target = w.RolloutHash
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -33,13 +32,12 @@ func yamlFindings(p *Pool) []model.Finding {
 
 // poolStringFields returns the string fields of a NodePool on which its state depends.
 func poolStringFields(o *model.Object) []model.Value {
-	keys := hosted.RolloutKeysOf(o)
-	out := annotationValues(o, AnnotationCompleted, AnnotationCompletedConfig, keys.Baseline, keys.InProgress)
+	out := annotationValues(o, AnnotationCompleted, AnnotationCompletedConfig, AnnotationBaseline, AnnotationInProgress)
 	return append(out, o.Get("spec", "clusterName"), o.Get("spec", "release", "image"), o.Get("spec", "pausedUntil"), o.Get("status", "version"))
 }
 
 func workloadStringFields(o *model.Object) []model.Value {
-	out := annotationValues(o, wellknown.NodePoolAnnotation, hosted.RolloutKeysOf(o).Target, AnnotationInPlaceTarget, AnnotationCompleted)
+	out := annotationValues(o, wellknown.NodePoolAnnotation, AnnotationTarget, AnnotationInPlaceTarget, AnnotationCompleted)
 	spec := o.Get("spec", "template", "spec")
 	return append(out, spec.Get("bootstrap", "dataSecretName"), spec.Get("version"))
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -16,10 +15,6 @@ import (
 // HostedCluster, those hashes prove a change. Other edits are recognized by their time in managedFields:
 // a ConfigMap that was written just as the rollout started is taken to be its cause.
 func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
-	if _, onlyHashingChanged := p.AppendedEndpoint(); onlyHashingChanged {
-		return []Cause{hashFormulaCause(p)}
-	}
-
 	proven := changedClusterFields(p)
 	if !showsUpdate(updatingConfig) && len(proven) > 0 {
 		return proven // an edit of the NodePool or its ConfigMaps would have set the condition
@@ -40,14 +35,6 @@ func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
 		return possible
 	}
 	return causesWithoutRecordedEdit(p, updatingConfig)
-}
-
-// hashFormulaCause is for an upgraded operator that hashes the API endpoint too, so that an unchanged
-// configuration gets a new hash.
-func hashFormulaCause(p *nodepool.Pool) Cause {
-	recordedHash, newHash := p.Hashes.RolloutBaseline.Value, p.Hashes.RolloutWithoutVersion.Value
-	annotation := p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline)
-	return Cause{Cause: rollout.Cause{Path: wording.OperatorFormula, From: recordedHash, To: newHash, Position: p.Object.At(annotation)}}
 }
 
 // lessLikelyEdits returns the writes to which the operator may have reacted late, or else those after the

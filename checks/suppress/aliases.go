@@ -6,10 +6,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// formerIDs lists, for each renamed rule, the ids that it was released under. Users'
+// formerIDs lists, for each renamed or merged rule, the ids that it was released under. Users'
 // settings, annotations and baselines still hold them, so entries are never removed.
 var formerIDs = map[string][]string{
-	"rollout/defined-twice": {"topology/defined-twice"},
+	"nodepool/formula-only-drift": {"nodepool/formula-changed"},
+	"rollout/defined-twice":       {"topology/defined-twice"},
 }
 
 // RuleIDs returns the current id of a rule, followed by its former ids.

@@ -3,13 +3,12 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/baseline-removed", Severity: model.Warning,
 	Title: "The annotation that the HyperShift operator uses to detect edits is missing from a NodePool",
-	Why: "Some builds of the HyperShift operator record a hash of the last configuration that was rolled out in the annotation nodePoolCurrentRolloutConfig, and compare the NodePool with that hash to detect edits. " +
+	Why: "From v0.1.87, the HyperShift operator records a hash of the last configuration that was rolled out in the annotation nodePoolCurrentRolloutConfig, and compares the NodePool with that hash to detect edits. " +
 		"If the annotation is missing, the operator assumes that the nodes already have the configuration in the NodePool's spec. " +
 		"An edit that you made while the annotation was missing then does not reach the nodes.",
 	Fix: "If you edited the NodePool's configuration after the annotation was removed, make another edit or set a new release. " +
@@ -34,7 +33,7 @@ var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	case hashes.WorkloadTarget.Set() && !versions.Requested.Known:
 		out.Skip(missingVersion(p))
 	case hashes.WorkloadTarget.Set() && versions.Requested.Is(versions.Completed.Value):
-		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
+		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+nodepool.AnnotationBaseline+
 			" was removed from the NodePool. The HyperShift operator needs this annotation to detect edits, so a configuration change that you make while the annotation is missing reaches the nodes only with a later rollout"))
 	}
 }}

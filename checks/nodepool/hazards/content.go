@@ -8,13 +8,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// hashedContent describes the HostedCluster's pull secret or trust bundle. HyperShift normally rolls
+// hashedContent describes the HostedCluster's pull secret or trust bundle. HyperShift rolls
 // nodes only if the name of such an object changes, so a user who rotates a certificate in place leaves
 // them with the old one. That can be detected, because the pool's token Secret has a hash of the content.
 type hashedContent struct {
 	kind *content.Kind
-	// affectsPoolHash reports whether a new content does roll the nodes of a NodePool. Nil means never.
-	affectsPoolHash func(*model.Object) bool
 	// mayBeSynced is true for a pull secret that HyperShift may copy to the existing nodes.
 	mayBeSynced bool
 }
@@ -50,9 +48,6 @@ func checkContent(p *nodepool.Pool, out *model.Sink, hashed hashedContent) {
 	case content.Edited:
 		consequence := "HyperShift compares only the name, so existing nodes keep the old content. " +
 			"To roll out the new content, give it a new name and set that name in the HostedCluster, which rolls every NodePool of the cluster"
-		if hashed.affectsPoolHash != nil && hashed.affectsPoolHash(p.Object) {
-			consequence = "For this NodePool, HyperShift compares the content too, so the next change of the content rolls the nodes"
-		}
 		var fix *model.Fix // nil selects the rule's advice
 		if hashed.mayBeSynced {
 			consequence = "Existing nodes may already receive the new content, but with older releases they keep the old content"

@@ -15,7 +15,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "If a HostedCluster uses an HTTPS proxy, every node runs a static pod with the image of the control plane operator. " +
 		"An update of the control plane changes that image, and so changes the ignition payload of the nodes. " +
 		"The HyperShift operator then rolls all nodes, even if the NodePool stays at its release.",
-	Fix:    "Whenever you update the control plane, plan for a rollout of the nodes. Only builds of the HyperShift operator that postpone such changes avoid the rollout.",
+	Fix:    "Whenever you update the control plane, plan for a rollout of the nodes. From v0.1.87, the HyperShift operator postpones such a change instead.",
 	Source: "HyperShift, CNTRLPLANE-3952",
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),

@@ -5,13 +5,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 // operatorOwnedAnnotations are the annotations of a NodePool that only the operator may write.
 var operatorOwnedAnnotations = []string{
 	nodepool.AnnotationCompleted, nodepool.AnnotationCompletedConfig, nodepool.AnnotationBaseline, nodepool.AnnotationInProgress, nodepool.AnnotationTemplate,
-	hosted.RolloutKeysV2.Baseline, hosted.RolloutKeysV2.InProgress,
 }
 
 var controllerAnnotationInGit = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -29,7 +27,7 @@ var controllerAnnotationInGit = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	reportOperatorAnnotations(p, out, p.Object, "", operatorOwnedAnnotations...)
 	if p.Workload != nil {
 		reportOperatorAnnotations(p, out, p.Workload.Object, p.WorkloadName(),
-			nodepool.AnnotationTarget, hosted.RolloutKeysV2.Target,
+			nodepool.AnnotationTarget,
 			nodepool.AnnotationInPlaceTarget, nodepool.AnnotationCompleted, nodepool.AnnotationInPlaceProgress, nodepool.AnnotationInPlaceFailed)
 	}
 }}

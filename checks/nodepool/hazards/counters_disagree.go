@@ -45,7 +45,10 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 
 	consequence := "the HyperShift operator records the rollout as complete only when both agree"
-	if p.Workload.Object.Version() == "v1beta2" {
+	switch {
+	case p.Operator.DualHash():
+		consequence = "the HyperShift operator decides by neither, but by the machines that each MachineSet has"
+	case p.Workload.Object.Version() == "v1beta2":
 		consequence = "the HyperShift operator decides by the v1beta2 counters"
 	}
 

@@ -5,14 +5,13 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/downgrade-leftovers", Severity: model.Warning,
 	Title: "The HyperShift operator was downgraded, so changes that it had postponed now roll the nodes",
-	Why: "Some newer builds of the HyperShift operator postpone changes that HyperShift itself makes to the nodes' ignition payload, such as a new HAProxy image. " +
-		"The annotations of this NodePool show that such a build ran before. " +
+	Why: "From v0.1.87, the HyperShift operator postpones changes that HyperShift itself makes to the nodes' ignition payload, such as a new HAProxy image. " +
+		"The annotations of this NodePool show that such an operator ran before. " +
 		"The operator that runs now ignores these annotations and rolls the nodes on every change of their ignition payload, so any postponed change starts a rollout.",
 	Fix:    "Expect a rollout of every NodePool that has a postponed change. To avoid these rollouts, go back to the newer operator.",
 	Source: "NodePool Rollout State Machine, Annotations",
@@ -24,13 +23,14 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 
 	hashes := p.Evidence.Hashes
-	keys := hosted.RolloutKeysOf(p.Object)
 	var leftovers []string
 	for _, l := range []struct {
 		what string
 		fact nodepool.Fact
 	}{
-		{keys.Baseline, hashes.RolloutBaseline}, {keys.InProgress, hashes.InProgress}, {keys.Target + " on " + p.WorkloadName(), hashes.WorkloadTarget},
+		{nodepool.AnnotationBaseline, hashes.RolloutBaseline},
+		{nodepool.AnnotationInProgress, hashes.InProgress},
+		{nodepool.AnnotationTarget + " on " + p.WorkloadName(), hashes.WorkloadTarget},
 	} {
 		if l.fact.Set() {
 			leftovers = append(leftovers, l.what)

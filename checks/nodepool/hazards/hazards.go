@@ -18,7 +18,7 @@ var hazards = []model.Rule[*nodepool.Pool]{
 	expiryPushed, expiryOnEffective, expiredLingering,
 	leftoverSecrets, orphanSecret, completionNotRecorded,
 	countersDisagree, payloadNotGenerated, pullSecretContentChanged,
-	trustBundleContentChanged, payloadHashMismatch, formulaOnlyDrift, formulaChanged,
+	trustBundleContentChanged, payloadHashMismatch, formulaOnlyDrift,
 	managementOnlyRollout, controlPlaneImageRollout, silentRollout,
 	templateRollsOldPayload, templateOnlyRollout, paused,
 	blocked, inPlaceFailure, drainBlocked,

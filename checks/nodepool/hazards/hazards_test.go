@@ -132,7 +132,7 @@ func TestEveryHazardIsListedOnce(t *testing.T) {
 		seen[r.ID] = true
 		assert.True(t, strings.HasPrefix(r.ID, "nodepool/"), r.ID)
 	}
-	assert.Len(t, seen, 45)
+	assert.Len(t, seen, 44)
 }
 
 // A rule that panics becomes an internal error; the inputs of the conformance
@@ -145,7 +145,7 @@ func TestHazardsNeverFailInside(t *testing.T) {
 		if err != nil || strings.Contains(file, "alias-bomb") {
 			continue // of cases about files that cannot be read
 		}
-		for _, g := range []nodepool.Generation{"", nodepool.GenerationA, nodepool.GenerationB} {
+		for _, g := range []nodepool.Generation{"", nodepool.GenerationA, nodepool.GenerationC} {
 			for _, p := range nodepool.NewFleet(s, nodepool.Parameters{Now: time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC), Generation: g, Payloads: true}).Pools() {
 				Explain(p)
 				for _, n := range p.NotEvaluated {

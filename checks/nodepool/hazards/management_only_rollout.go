@@ -13,10 +13,10 @@ import (
 var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/management-only-rollout", Severity: model.Warning,
 	Title: "All nodes of a NodePool roll because HyperShift itself changed their ignition payload",
-	Why: "All known releases of the HyperShift operator roll a pool's nodes whenever their ignition payload changes, even if nobody edited the NodePool. " +
+	Why: "Before v0.1.87, the HyperShift operator rolls a pool's nodes whenever their ignition payload changes, even if nobody edited the NodePool. " +
 		"Here, the only change is in the API server proxy that HyperShift runs on each node, for example a new HAProxy image. " +
-		"Some newer builds of the operator postpone such a change until the next rollout that you cause.",
-	Fix:    "Plan for a rollout whenever the image of the proxy changes, or use a build of the HyperShift operator that postpones such changes.",
+		"Later releases postpone such a change until the next rollout that you cause.",
+	Fix:    "Plan for a rollout whenever the image of the proxy changes, or upgrade the HyperShift operator to v0.1.87 or later, which postpones such changes.",
 	Source: "NodePool Rollout State Machine, Dual-Hash System",
 	Fails:  managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 	Passes: managementExample("C", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),

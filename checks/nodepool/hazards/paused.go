@@ -11,7 +11,7 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "A new HyperShift machine needs a token from the pool's user data Secret to download its ignition payload, and that token is replaced every 5.5 hours. " +
 		"While the NodePool is paused, the HyperShift operator does not write the new token to the Secret, so after 5.5 to 11 hours new machines fail to boot. " +
 		"The operator's cleanup of old Secrets continues during a pause. " +
-		"If a change is pending, all known releases of the operator can therefore remove the Secrets that the pool still uses.",
+		"If a change is pending, an operator before v0.1.87 can therefore remove the Secrets that the pool still uses.",
 	Fix:    "To make sure that new machines can boot, keep a pause shorter than 5.5 hours, and remove spec.pausedUntil before you scale the pool up. Any change that is waiting then rolls the pool, unless you revert it first.",
 	Source: "HyperShift spec.pausedUntil; NodePool Rollout State Machine, Secret Janitor",
 	Fails:  example("", samplePool, "  clusterName: demo", "  clusterName: demo\n  pausedUntil: \"true\""),

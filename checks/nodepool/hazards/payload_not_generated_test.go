@@ -42,11 +42,9 @@ func TestAdviceForAHashMismatch(t *testing.T) {
 	bundle := func(text string) string {
 		return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ca, namespace: clusters}, data: {ca-bundle.crt: " + text + "}}\n"
 	}
-	hashesCertificates := []string{"    hypershift.openshift.io/nodePoolCurrentRolloutConfig", "    hypershift.openshift.io/nodePoolConfigHashVersion: v2\n    hypershift.openshift.io/nodePoolCurrentRolloutConfig"}
 
 	for _, row := range []struct {
 		name, serverError, objects string
-		edits                      []string
 		// wantCommand is empty if the hash must stay.
 		wantCommand string
 	}{
@@ -54,13 +52,12 @@ func TestAdviceForAHashMismatch(t *testing.T) {
 		{name: "the input lacks the bundle", serverError: bundleError, wantCommand: removeBundleHash},
 		{name: "the bundle was edited", serverError: bundleError, objects: bundle("edited"), wantCommand: removeBundleHash},
 		{name: "the hash is right, as after a rename", serverError: bundleError, objects: bundle("recorded")},
-		{name: "an edit of the bundle gives a new token", serverError: bundleError, edits: hashesCertificates},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			data := "  stringData: {reason: InvalidConfig, message: " + row.serverError + ", additional-trust-bundle-hash: '" + payload.Sum("recorded").String() + "'}\n"
 			f := hazardCase{
 				manifest: sampleCluster + textedit.First(sampleSettled, userDataItemStart, data+userDataItemStart) + row.objects,
-				edits:    append([]string{"  pullSecret:", "  additionalTrustBundle: {name: ca}\n  pullSecret:"}, row.edits...),
+				edits:    []string{"  pullSecret:", "  additionalTrustBundle: {name: ca}\n  pullSecret:"},
 			}.finding(t, payloadNotGenerated.ID)
 
 			advice, command, _ := strings.Cut(f.Fix.Description, "; in the management cluster: ")

@@ -1,16 +1,10 @@
 package hazards
 
 import (
-	"bytes"
-	"compress/gzip"
-	"encoding/base64"
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
@@ -51,27 +45,6 @@ func TestContentRules(t *testing.T) {
 		{name: "no bundle configured", manifest: body(bundle("x")), edits: []string{"  additionalTrustBundle: {name: user-ca}\n", ""}},
 		{name: "bundle not in the input", manifest: body(bundle("x")), edits: []string{"name: user-ca, namespace", "name: other, namespace"}, payloads: true, want: []string{"skip payloads"}},
 	})
-}
-
-// TestHashesOfAnotherVersion: contents of trust bundles count there, and what is
-// known of the formulas of v1 says nothing.
-func TestHashesOfAnotherVersion(t *testing.T) {
-	const config = "    hypershift.openshift.io/nodePoolCurrentConfigVersion:"
-	versioned := func(version string) []string {
-		return []string{config, "    hypershift.openshift.io/nodePoolConfigHashVersion: " + version + "\n" + config}
-	}
-	files := contentExample(trustBundleHead + "data: {ca-bundle.crt: edited}\n").Files
-	for version, want := range map[string]string{"v1": "so existing nodes keep the old content", "v2": "so the next change of the content rolls the nodes"} {
-		p := hazardCase{manifest: strings.TrimPrefix(files, "-- pool.yaml --\n"), edits: versioned(version)}.pool(t)
-		result := model.Run([]model.Rule[*nodepool.Pool]{trustBundleContentChanged}, p)
-		require.Len(t, result.Findings, 1)
-		assert.Contains(t, result.Findings[0].Message, want)
-	}
-	good := strings.TrimPrefix(payloadExample(userHash, userPayload).Files, "-- pool.yaml --\n")
-	p := hazardCase{manifest: good, edits: versioned("v2")}.pool(t)
-	assert.Equal(t, nodepool.Unknown, p.Payload.Verified)
-	assert.Contains(t, p.Payload.Basis, "hash version is not v1")
-	assert.Empty(t, p.Payload.Notes)
 }
 
 func TestManagementRules(t *testing.T) {
@@ -156,39 +129,4 @@ func TestHashNotes(t *testing.T) {
 	other := strings.ReplaceAll(freshUserData, `"name":"Authorization"`, `"name":"TargetConfigVersionHash","value":"8d3fc104"},{"name":"NodePool","value":"clusters/other"},{"name":"Authorization"`)
 	assert.Contains(t, notes(hazardCase{manifest: sampleSettled + other}), "asks the ignition server for payload 8d3fc104")
 	assert.Contains(t, notes(hazardCase{manifest: sampleSettled + other}), "does not name clusters/workers as its pool")
-}
-
-func TestRolloutHashIsComputedOnceCalibrated(t *testing.T) {
-	const doc, edited = "kind: MachineConfig\nmetadata: {name: user-a}\n", "kind: MachineConfig\nmetadata: {name: user-b}\n"
-	in, err := payload.Inputs{Cluster: payload.NewCluster(manifestSnapshot(t, sampleCluster).List(nodepool.HostedClusterKind, "")[0]), Version: "4.18.5"}.Rollout()
-	require.NoError(t, err)
-	formula := payload.RolloutFormulas()[1]
-	baseline := formula.HashWithoutVersion(payload.Sum(doc), in).String()
-	settled := strings.NewReplacer("38c2a3cd", baseline, userDataItemStart, "  stringData: {config: "+packed(t, doc)+"}\n"+userDataItemStart).
-		Replace(sampleCluster + sampleSettled)
-
-	p := hazardCase{manifest: settled}.pool(t)
-	assert.Equal(t, formula.Hash(payload.Sum(doc), in).String(), p.Hashes.Rollout.Value)
-	assert.Contains(t, p.Hashes.Rollout.Basis, "token-workers-c3481e6f")
-
-	wanted := formula.HashWithoutVersion(payload.Sum(edited), in).String()
-	updating := []string{"UpdatingConfig, status: \"False\"", fmt.Sprintf("UpdatingConfig, status: \"True\", message: \"Target config: %s\"", wanted)}
-	next := secretItem("token-workers-8d3fc104", "2026-09-20T10:20:00Z") + "  stringData: {config: " + packed(t, edited) + "}\n"
-	p = hazardCase{manifest: settled + next, edits: updating}.pool(t)
-	assert.Equal(t, formula.Hash(payload.Sum(edited), in).String(), p.Hashes.Rollout.Value)
-
-	p = hazardCase{manifest: settled + next, edits: slices.Concat(updating, []string{baseline, "00000000"})}.pool(t)
-	assert.NotContains(t, p.Hashes.Rollout.Basis, "computed", "no formula fits another baseline")
-	p = hazardCase{manifest: settled, assume: "rolloutHash=11111111"}.pool(t)
-	assert.Equal(t, "11111111", p.Hashes.Rollout.Value, "an assumption outranks")
-}
-
-func packed(t *testing.T, text string) string {
-	t.Helper()
-	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
-	_, err := w.Write([]byte(text))
-	require.NoError(t, err)
-	require.NoError(t, w.Close())
-	return base64.StdEncoding.EncodeToString(out.Bytes())
 }

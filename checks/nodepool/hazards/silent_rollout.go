@@ -10,7 +10,7 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "The nodes of a NodePool roll although its conditions show no update",
 	Why: "The conditions UpdatingConfig and UpdatingVersion only compare the NodePool's spec with the last completed rollout. " +
 		"They stay False while nodes roll back after a revert, roll for a new machine template, or finish a rollout that an older HyperShift operator started. " +
-		"They are also False after an in-place upgrade has failed and, in all known releases of HyperShift, while a change of the HostedCluster's proxy or image configuration rolls out. " +
+		"They are also False after an in-place upgrade has failed and, before HyperShift v0.1.87, while a change of the HostedCluster's proxy or image configuration rolls out. " +
 		"A script that waits for these conditions then continues too early.",
 	Fix:    "To follow a rollout, watch the replica counters of the pool's MachineDeployment or MachineSet instead of the NodePool's conditions.",
 	Source: "NodePool Rollout State Machine, Comparing UpdatingConfig and ConfigUpdatePending",

@@ -8,7 +8,7 @@ import (
 var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/template-rolls-old-payload", Severity: model.Warning,
 	Title: "A new machine template replaces the nodes, but a postponed change of their ignition payload is not delivered",
-	Why: "Some builds of the HyperShift operator postpone changes that HyperShift itself makes to the nodes' ignition payload, such as a new HAProxy image. " +
+	Why: "From v0.1.87, the HyperShift operator postpones changes that HyperShift itself makes to the nodes' ignition payload, such as a new HAProxy image. " +
 		"A change of the machine template, such as a new instance type, does not end that postponement. " +
 		"Every node is replaced, but the new nodes still boot with the old configuration.",
 	Fix:    "To deliver the postponed change in the same rollout, change the NodePool's configuration or release together with its machine template.",

@@ -9,7 +9,7 @@ var unsupportedGeneration = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/unsupported-generation", Severity: model.Warning,
 	Title: "The plugin does not support the design of this HyperShift operator",
 	Why: "The input has IgnitionPayload objects. A HyperShift enhancement proposal introduces these objects to replace the token Secrets that a NodePool's machines boot with. " +
-		"No HyperShift release that the plugin knows implements that proposal, so the plugin cannot tell which Secrets such a NodePool needs, or what the operator will do next.",
+		"No HyperShift release that the plugin knows turns that design on, so the plugin cannot tell which Secrets such a NodePool needs, or what the operator will do next.",
 	Fix:    "Check whether a newer release of rollout-pin supports your operator. Until then, do not delete any Secret of the NodePool by hand.",
 	Source: "HyperShift enhancement on IgnitionPayload",
 	Fails: example("", samplePool+`apiVersion: hypershift.openshift.io/v1beta1

@@ -18,7 +18,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MaxText bounds the size of a decompressed payload. Real payloads are 10 to 100 kB.
@@ -81,13 +80,6 @@ func gunzip(raw []byte, limit int64) (string, error) {
 
 // Hash returns the hash of the MachineConfig text alone, to which a Suffix can be appended.
 func (p *Payload) Hash() Hash { return Sum(p.text) }
-
-// HashWithoutProxy is like Hash, but omits the API server proxy's document. Rollout hashes start from
-// it.
-func (p *Payload) HashWithoutProxy() Hash {
-	keep := lists.FilterMap(splitDocuments(p.text), func(d document) (string, bool) { return d.text, d.key != apiProxyDocumentKey })
-	return Sum(strings.Join(keep, separator))
-}
 
 // Runc reports whether the payload selects the runc container runtime, which
 // changes the default RHEL stream.

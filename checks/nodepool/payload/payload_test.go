@@ -107,7 +107,6 @@ func FuzzDecode(f *testing.F) {
 		p := read(t, text)
 		assert.Equal(t, payload.Sum(text), p.Hash())
 		assert.Empty(t, payload.Difference(p, p))
-		p.HashWithoutProxy()
 		p.Runc()
 	})
 }

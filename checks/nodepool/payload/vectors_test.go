@@ -99,29 +99,28 @@ const plainGlobal = `{"metadata":{"name":"cluster","creationTimestamp":null},"sp
 
 func TestWorkedVectors(t *testing.T) {
 	for _, c := range []struct {
-		user                                    string
-		image                                   int
-		version                                 string
-		full, withoutVersion, mco, withoutProxy string
+		user                      string
+		image                     int
+		version                   string
+		full, withoutVersion, mco string
 	}{
-		{"a", 1, "4.18.5", "c3481e6f", "434e6e79", "c2c40665", "1f96fcf3"},
-		{"a", 1, "4.18.6", "317f5f20", "434e6e79", "c2c40665", "1f96fcf3"},
-		{"a", 1, "4.18.7", "19b893bd", "434e6e79", "c2c40665", "1f96fcf3"},
-		{"a", 2, "4.18.5", "1319b33c", "bd0606b8", "de68019c", "1f96fcf3"},
-		{"a", 2, "4.18.6", "9622d86b", "bd0606b8", "de68019c", "1f96fcf3"},
-		{"a", 2, "4.18.7", "1992c3b6", "bd0606b8", "de68019c", "1f96fcf3"},
-		{"b", 1, "4.18.5", "334d04d7", "795743c1", "f941508d", "e24af14b"},
-		{"b", 1, "4.18.6", "6b36b128", "795743c1", "f941508d", "e24af14b"},
-		{"b", 2, "4.18.5", "8d3fc104", "d3faaea0", "6ec5d9c4", "e24af14b"},
-		{"b", 2, "4.18.6", "9d6f8b13", "d3faaea0", "6ec5d9c4", "e24af14b"},
-		{"c", 1, "4.18.5", "7419af7f", "161bd909", "8755c915", "b7665483"},
-		{"c", 2, "4.18.5", "c026595c", "5c6dad58", "c690cf3c", "b7665483"},
+		{"a", 1, "4.18.5", "c3481e6f", "434e6e79", "c2c40665"},
+		{"a", 1, "4.18.6", "317f5f20", "434e6e79", "c2c40665"},
+		{"a", 1, "4.18.7", "19b893bd", "434e6e79", "c2c40665"},
+		{"a", 2, "4.18.5", "1319b33c", "bd0606b8", "de68019c"},
+		{"a", 2, "4.18.6", "9622d86b", "bd0606b8", "de68019c"},
+		{"a", 2, "4.18.7", "1992c3b6", "bd0606b8", "de68019c"},
+		{"b", 1, "4.18.5", "334d04d7", "795743c1", "f941508d"},
+		{"b", 1, "4.18.6", "6b36b128", "795743c1", "f941508d"},
+		{"b", 2, "4.18.5", "8d3fc104", "d3faaea0", "6ec5d9c4"},
+		{"b", 2, "4.18.6", "9d6f8b13", "d3faaea0", "6ec5d9c4"},
+		{"c", 1, "4.18.5", "7419af7f", "161bd909", "8755c915"},
+		{"c", 2, "4.18.5", "c026595c", "5c6dad58", "c690cf3c"},
 	} {
 		t.Run(fmt.Sprintf("user-%s img%d %s", c.user, c.image, c.version), func(t *testing.T) {
 			p := read(t, join(proxyDocument(haproxy(c.image)), userDocument(c.user)))
 			s := payload.Suffix{Version: c.version, PullSecret: "demo-pull-secret", GlobalConfig: plainGlobal}
 			assert.Equal(t, c.mco, p.Hash().String())
-			assert.Equal(t, c.withoutProxy, p.HashWithoutProxy().String())
 			assert.Equal(t, c.full, s.Full(p.Hash()).String())
 			assert.Equal(t, p.Hash(), s.Config(s.Full(p.Hash())))
 			withoutVersion, _ := payload.ParseHash(c.withoutVersion)

@@ -27,14 +27,7 @@ func (r *poolPairer) isAffectedByManifests(o *model.Object) bool {
 	if hc != nil && getObject(r.snapshots.manifests, nodepool.SecretKind, o.Namespace, sshSecretName(hc)) != nil {
 		return true
 	}
-	if r.changesReconcileErrors(o) || suppliesPullSecret(r.snapshots.manifests, r.basePools[namespacedName{o.Namespace, o.Name}]) {
-		return true
-	}
-
-	hashesTrustBundles := nodepool.ContentCounts(o)
-	return hashesTrustBundles && slices.ContainsFunc(trustBundleNames(hc), func(name string) bool {
-		return getObject(r.snapshots.manifests, nodepool.ConfigMapKind, o.Namespace, name) != nil
-	})
+	return r.changesReconcileErrors(o) || suppliesPullSecret(r.snapshots.manifests, r.basePools[namespacedName{o.Namespace, o.Name}])
 }
 
 // changesReconcileErrors reports whether the manifests break or repair the pull secret or trust bundle of a pool

@@ -84,7 +84,7 @@ var (
 	apiAddressPath = []string{"networking", "apiServer", "advertiseAddress"}
 )
 
-// networkEffects returns the effects of changes in how nodes reach the API server and the proxy.
+// networkEffects returns the effects of changes in how nodes reach the API server.
 func (c *cluster) networkEffects() []effect {
 	var out []effect
 	before, now := c.beforeAndAfter()
@@ -99,13 +99,6 @@ func (c *cluster) networkEffects() []effect {
 		wasPrivate := hosted.IsPrivateAccess(before.Find("spec").Find(path...))
 		isPrivate := hosted.IsPrivateAccess(now.Find("spec").Find(path...))
 		rollsIf(wasPrivate != isPrivate, path...)
-	}
-
-	// The operator adds the cluster's networks to noProxy. An edit of the proxy itself is already reported.
-	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))
-	if sameProxy && !slices.Equal(noProxyEntries(before), noProxyEntries(now)) {
-		editedField := firstEdited(before, now, "spec.networking", "spec.platform.aws.region")
-		out = append(out, effect{rolls: nodepool.Yes, edits: editAt(c.after, editedField), reason: noProxyListChanges.With(c.after.Name)})
 	}
 	return out
 }

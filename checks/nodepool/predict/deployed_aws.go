@@ -31,6 +31,12 @@ func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model
 		}
 	}
 
+	for field, copied := range translatedAWSFields {
+		if value := template.Follow(copied.field).Text(); value != "" {
+			deployed[field] = copied.poolValues[value]
+		}
+	}
+
 	groups := template.Find("additionalSecurityGroups").Items()
 	for i := range len(groups) - 1 { // the last is the cluster's default group
 		deployed.addEntry(fmt.Sprintf("securityGroups[%d]", i), groups[i])
@@ -43,6 +49,15 @@ func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model
 	// A NodePool can set the market in either field.
 	deployed["placement.marketType"] = market
 	deployed["placement.capacityReservation.marketType"] = market
+}
+
+// translatedAWSFields are the fields of a NodePool whose values have other names in the template.
+var translatedAWSFields = map[string]struct {
+	field      string
+	poolValues map[string]string
+}{
+	"cpuOptions.nestedVirtualizationPolicy": {"cpuOptions.nestedVirtualization", map[string]string{"enabled": "Enabled", "disabled": "Disabled"}},
+	"networkInterfaceType":                  {"networkInterfaceType", map[string]string{"interface": "ENA", "efa": "EFA"}},
 }
 
 // differingAWSAnnotation checks the two fields of an AWSMachineTemplate that come from annotations: one of the

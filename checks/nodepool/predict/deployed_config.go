@@ -9,7 +9,7 @@ import (
 )
 
 // operatorManifests are the names of the MachineConfigs that the operator adds to a payload.
-var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
+var operatorManifests = []string{"01-kubevirt-network", "20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
 
 // mayHaveUndeployedConfig reports whether repairing the pool may also deploy an earlier edit:
 //

@@ -110,7 +110,7 @@ func Rules() []model.Rule[*Input] {
 // namespace and name, and runs the rules.
 func Evaluate(in *Input) ([]Change, model.Result) {
 	changes := []Change{}
-	result := model.Run(Rules(), in)
+	result := model.Run(append(Rules(), evictingTaint), in)
 	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)

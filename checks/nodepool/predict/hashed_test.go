@@ -102,9 +102,9 @@ func TestPayload(t *testing.T) {
 		return `{kind: Tuned, spec: {recommend: [{profile: p}], profile: [{name: p, data: "` + profile + `"}]}}`
 	}
 	for _, c := range []struct{ cluster, pool, content, rolls string }{
-		{"networking: {<|apiServer: {port: 6443, advertiseAddress: 172.20.0.1}>}", "", "", "no"},
+		{"networking: {<|apiServer: {port: 6443, advertiseAddress: 172.20.0.1}>}", "", "", "unknown"},
 		{network, "", "", "no"},
-		{network + "configuration: {proxy: {httpProxy: p}}", "", "", "yes"},
+		{network + "configuration: {proxy: {httpProxy: p}}", "", "", "unknown"},
 		{"configuration: {proxy: {httpProxy: p, <|trustedCA: {name: ''}>}}", "", "", "no"},
 		{upgrade + "configuration: {proxy: {httpsProxy: p}}", "", "", "unknown"},
 		{upgrade + "configuration: {proxy: {httpsProxy: p, noProxy: 172.20.0.0/16}}", "", "", "no"},

@@ -24,12 +24,17 @@ func noProxyEntries(hc model.Value) []string {
 	}
 
 	out := append(strings.Split(proxy.Find("noProxy").Text(), ","), hc.Follow("spec.platform.aws.region").Text())
+	return lists.SortedUnique(append(out, networkCIDRs(hc)...))
+}
+
+func networkCIDRs(hc model.Value) []string {
+	var out []string
 	for _, network := range []string{"machineNetwork", "clusterNetwork", "serviceNetwork"} {
 		for _, entry := range hc.Find("spec", "networking", network).Items() {
 			out = append(out, entry.Find("cidr").Text())
 		}
 	}
-	return lists.SortedUnique(out)
+	return out
 }
 
 // usesSharedIngress reports whether nodes run the HAProxy image of managed Azure's shared ingress.

@@ -31,9 +31,7 @@ func checkContentOnly(p *pool, out *model.Sink) {
 	// Some releases copy a new pull secret to the existing nodes. For others, that is not known.
 	sync := hosted.PullSecretSyncOf(p.after.Value, hc.Value, p.cluster.version)
 	pullSecretEdited := sync != hosted.PullSecretSynced && p.editsInPlace(pullSecretRef)
-	// An operator that hashes the certificates rolls the nodes instead, which bundleEffects reports.
-	hashesCertificates := nodepool.ContentCounts(p.before)
-	bundleEdited := !hashesCertificates && p.editsInPlace(trustBundleRef)
+	bundleEdited := p.editsInPlace(trustBundleRef)
 
 	var changed []string
 	if pullSecretEdited {

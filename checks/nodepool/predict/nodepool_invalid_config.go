@@ -88,7 +88,7 @@ func (s poolState) reconcileErrors() []reconcile.Stop {
 // errorsOutsideConfigMaps returns the errors that show without parsing the manifests in ConfigMaps.
 func (s poolState) errorsOutsideConfigMaps() []reconcile.Stop {
 	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Snapshots: s.snapshots})
-	return append(stops, s.architectureErrors()...)
+	return slices.Concat(stops, s.architectureErrors(), s.selectorErrors())
 }
 
 func (s poolState) osStreamErrors(configs []document) []reconcile.Stop {

@@ -12,7 +12,7 @@ const samplePausedPool = samplePool + "  pausedUntil: \"true\"\n"
 var pausedEdit = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-paused-edit", Severity: model.Warning, NeedsBase: true,
 	Title: "Editing a paused NodePool invalidates the Secrets that its machines boot from",
-	Why: "The HyperShift operator cleans up a NodePool's token and user-data Secrets even while the pool is paused. After an edit, every known release of the operator " +
+	Why: "The HyperShift operator cleans up a NodePool's token and user-data Secrets even while the pool is paused. After an edit, an operator before v0.1.87 " +
 		"deletes the Secrets of the old configuration or lets them expire, and creates the Secrets of the new configuration only when the pause ends. Until then, no new machine can boot.",
 	Fix:    "Make the edit in the same commit that removes spec.pausedUntil.",
 	Source: "HyperShift operator: the secret janitor",

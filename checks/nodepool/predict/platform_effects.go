@@ -49,14 +49,14 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	block := fieldEdit{path: "spec.platform." + name, before: before, now: now}
 	oldCluster, newCluster := p.cluster.beforeAndAfter()
 	// Settings map paths to values, with the operator's defaults filled in, such as rootVolume.type=gp3.
-	oldSettings := pl.hashedSettings(before, oldCluster)
-	newSettings := pl.hashedSettings(now, newCluster)
+	oldSettings := p.withArchitectureSelector(pl.hashedSettings(before, oldCluster))
+	newSettings := p.withArchitectureSelector(pl.hashedSettings(now, newCluster))
 	hashChanges := !maps.Equal(oldSettings, newSettings)
 
 	var out []effect
 	if hashChanges {
 		// Apply the HostedCluster's edits first and then the NodePool's, to see which causes each difference.
-		afterClusterEdits := pl.hashedSettings(before, newCluster)
+		afterClusterEdits := p.withArchitectureSelector(pl.hashedSettings(before, newCluster))
 		out = append(p.hashedPoolEdits(block, afterClusterEdits, newSettings), p.hashedClusterEdits(oldSettings, afterClusterEdits)...)
 	}
 	return slices.Concat(out, p.ignoredClusterEdits(pl, block.path), p.unhashedPoolEdits(pl, block, hashChanges))

@@ -32,16 +32,16 @@ type platform struct {
 	normalize func(s templateSettings, block, hc model.Value)
 }
 
-// platforms follow hypershift-operator/controllers/nodepool at revision 3ee9615567.
+// platforms follow hypershift-operator/controllers/nodepool at v0.1.89. networkInterfaceType is newer than that.
 var platforms = map[string]platform{
 	"agent": {fields: []string{"agentLabelSelector"}, normalize: normalizeAgent},
 	"aws": {
-		fields:          strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
+		fields:          strings.Fields("ami cpuOptions imageType instanceProfile instanceType networkInterfaceType placement resourceTags rootVolume securityGroups subnet"),
 		bootImageFields: []string{"ami"}, normalize: normalizeAWS,
 		ignored: []string{"resourceTags"}, ignoredSince: "0.1.64",
 	},
 	"azure": {
-		fields:          strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
+		fields:          strings.Fields("availabilityZone diagnostics encryptionAtHost image ipForwarding osDisk subnetID vmSize"),
 		bootImageFields: []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: normalizeAzure,
 	},
 	"gcp": {
@@ -105,6 +105,7 @@ func normalizeAzure(s templateSettings, _, hc model.Value) {
 		s.drop(generation) // it only selects among the images of the release
 	}
 	s.dropUnless("osDisk.persistence", "Ephemeral")
+	s.dropUnless("ipForwarding", "AllowAllAddresses")
 	s.addClusterFields(hc, "spec.platform.azure.containerRegistry.credentials.managedIdentity.resourceID")
 }
 

@@ -45,10 +45,12 @@ func (p *pool) effects() []effect {
 		p.platformEffects(),
 		p.otherEffects(),
 		p.operatorImageEffects(),
-		p.bundleEffects(),
 		annotationEffects(p.before, p.after),
 		p.clusterEffects(),
+		p.noProxyEffects(),
 		p.unknownSubfieldEffects(),
+		p.kubeVirtNetworkEffects(),
+		p.defaultEndpointEffects(),
 	))
 	return append(edits, p.acceptedRefusalEffects()...)
 }
@@ -90,8 +92,8 @@ func (p *pool) rejectedEffects(why string) []effect {
 
 var fieldsThatNeverRoll = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
 
-// fieldsAppliedOnJoin reach a Node only when it joins.
-var fieldsAppliedOnJoin = []string{"nodeLabels", "taints"}
+// nodeMetadataFields are copied to the Node objects.
+var nodeMetadataFields = []string{"nodeLabels", "taints"}
 
 // payloadFields reach the nodes through the ignition configuration that they boot with.
 var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
@@ -114,8 +116,8 @@ func (p *pool) otherEffects() []effect {
 		case name == "management" && p.endsOnDelete() && p.mayHaveOutdatedMachines():
 			edits := editAt(p.after, firstEdited(p.before.Value, p.after.Value, "spec.management.replace.strategy", "spec.management"))
 			out = append(out, effect{rolls: nodepool.Unknown, field: "spec.management", edits: edits, reason: onDeleteEnds})
-		case slices.Contains(fieldsAppliedOnJoin, name):
-			out = append(out, noRollout("spec."+name+" changes, which does not roll nodes: only new Nodes get the new value"))
+		case slices.Contains(nodeMetadataFields, name):
+			out = append(out, p.nodeMetadataEffect(name))
 		case slices.Contains(fieldsThatNeverRoll, name):
 			e := noRollout("spec." + name + " changes, which does not roll nodes")
 			if slices.Contains(sizeFields, name) {

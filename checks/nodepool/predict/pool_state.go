@@ -16,6 +16,8 @@ type poolState struct {
 	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
 	cluster     *model.Object
 	clusterArch string
+	// hasOlderOperator reports whether the operator is known to be older than v0.1.87.
+	hasOlderOperator func() bool
 }
 
 func (p *pool) stateAfter() poolState {
@@ -25,6 +27,8 @@ func (p *pool) stateAfter() poolState {
 		snapshots:   []*model.Snapshot{p.snapshots.manifests, p.snapshots.base},
 		cluster:     p.cluster.after,
 		clusterArch: p.cluster.architecture(p.cluster.after),
+
+		hasOlderOperator: p.hasOlderOperator,
 	}
 }
 
@@ -35,6 +39,8 @@ func (p *pool) stateBefore() poolState {
 		snapshots:   []*model.Snapshot{p.snapshots.base},
 		cluster:     p.cluster.before,
 		clusterArch: p.cluster.architecture(p.cluster.before),
+
+		hasOlderOperator: p.hasOlderOperator,
 	}
 }
 

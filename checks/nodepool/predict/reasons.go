@@ -95,10 +95,26 @@ var (
 		Key:  "HostedCluster %s: the SSH key in Secret %s changes",
 		Text: "HostedCluster %s: the SSH key in Secret %s changes",
 	}
-	trustBundleEdited = wording.Phrase{
-		Key:  "the content of ConfigMap %s changes, and the operator hashes it",
-		Text: "the content of ConfigMap %s changes, and the HyperShift operator includes that content in the pool's configuration hash",
+	defaultWrittenOut = wording.Phrase{
+		Key:  ", which keeps the value but counts as an edit%s",
+		Text: ", which keeps the value, but counts as an edit for a HyperShift operator from v0.1.87%s",
 	}
+	deploysPostponedChange = wording.New(
+		", and deploys a postponed change",
+		", and so rolls out a change that the operator has postponed",
+	)
+	mayDeployPostponedChange = wording.New(
+		", and may deploy a postponed change",
+		", and so rolls out any change that the operator has postponed",
+	)
+	kubeVirtNetworkChanges = wording.New(
+		"the MachineConfig for IPv6 without the default network is added or removed",
+		"the edit adds or removes the MachineConfig that KubeVirt nodes get if they have IPv6 and no default network",
+	)
+	kubeVirtNetworkMayChange = wording.New(
+		"the MachineConfig for IPv6 without the default network may be added or removed",
+		"the edit may add or remove the MachineConfig that newer HyperShift operators give to KubeVirt nodes if they have IPv6 and no default network",
+	)
 	appliesSince423 = wording.New(
 		", which counts from release 4.23 on, and the pool's release is not known",
 		", which affects nodes of release 4.23 or later, and the pool's release is unknown",
@@ -169,7 +185,7 @@ var (
 	}
 )
 
-// No verdict gives these reasons, but files of v0.2.0 may store the hashes of their keys.
+// No verdict gives these reasons, but files of earlier releases may store the hashes of their keys.
 //
 //nolint:unused // TestReasonKeys reads the keys from the source.
 var (
@@ -177,6 +193,10 @@ var (
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",
 	)
+	trustBundleEdited = wording.Phrase{
+		Key:  "the content of ConfigMap %s changes, and the operator hashes it",
+		Text: "the content of ConfigMap %s changes, and the operator hashes it",
+	}
 	clusterRemoved = wording.Phrase{
 		Key:  "HostedCluster %s is no longer in the input: if pruning is enabled, the machines of its pools are deleted",
 		Text: "HostedCluster %s is no longer in the input: if pruning is enabled, the machines of its pools are deleted",

@@ -10,8 +10,8 @@ import (
 
 // This file finds what new images do to a pool's nodes. A new OpenShift version always rolls them. The
 // ignition payload also names images that the operator chooses, such as that of the HAProxy through which
-// a node reaches the API server. Whether those roll nodes depends on the operator's generation: A, the
-// oldest design, rolls them for any change of the payload, and B and C wait for the next rollout.
+// a node reaches the API server. Whether those roll nodes depends on the operator's generation: A
+// rolls them for any change of the payload, and C waits for the next rollout.
 
 // releaseEffects compares the requested version with the deployed one, which the nodes were given. If the
 // operator has stopped, the existing NodePool may request a third. So a change that repairs the pool can roll
@@ -47,7 +47,7 @@ func (p *pool) mayChangeHAProxy() bool {
 	if tagOrDigest(releaseImage(p.before)) == tagOrDigest(releaseImage(p.after)) {
 		return false
 	}
-	if g := p.operator().Value; g == nodepool.GenerationB || g == nodepool.GenerationC {
+	if p.operator().PostponesOwnChanges() {
 		return false
 	}
 
@@ -79,12 +79,12 @@ func (p *pool) operatorImageEffects() []effect {
 
 func (p *pool) operatorImageEffect(what wording.Reason, edits editList) effect {
 	op := p.operator()
-	switch op.Value {
-	case nodepool.GenerationA:
+	switch {
+	case op.Value == nodepool.GenerationA:
 		return effect{rolls: nodepool.Yes, kind: operatorImageEdit, edits: edits, reason: operatorRollsOnPayload.With(what)}
-	case nodepool.GenerationB, nodepool.GenerationC:
+	case op.PostponesOwnChanges():
 		return effect{rolls: nodepool.No, kind: operatorImageEdit, reason: wording.Unstored(what.String() + "; this version of the HyperShift operator waits for the next rollout to update the nodes")}
-	case nodepool.GenerationBC: // the pool has traces of generation B or C, which an earlier operator may have left
+	case op.Unconfirmed:
 		return effect{rolls: nodepool.Unknown, edits: edits, reason: rolloutHashMayBeStale.With(what)}
 	}
 	return effect{rolls: nodepool.Unknown, edits: edits, reason: operatorMayDefer.With(what)}

@@ -121,15 +121,9 @@ func (p *pool) clusterObjectTriggers() []objectTrigger {
 	}
 
 	const onlyName = "the name of %s, not its content"
-	out := []objectTrigger{
+	return []objectTrigger{
 		{"the SSH key in %s", nodepool.SecretKind, sshSecretName(hc)},
 		{onlyName, nodepool.SecretKind, pullSecretRef.nameIn(hc)},
+		{onlyName, nodepool.ConfigMapKind, trustBundleRef.nameIn(hc)},
 	}
-	if !nodepool.ContentCounts(p.after) { // The hash does not cover the certificates.
-		return append(out, objectTrigger{onlyName, nodepool.ConfigMapKind, trustBundleRef.nameIn(hc)})
-	}
-	for _, name := range lists.Distinct(trustBundleNames(hc)) {
-		out = append(out, objectTrigger{"the content of %s", nodepool.ConfigMapKind, name})
-	}
-	return out
 }

@@ -30,8 +30,8 @@ const (
 var descriptions = []Description{
 	{nodepool.Steady, deployedIsSame, keepsCurrent, nothingToDo},
 	{
-		nodepool.ManagementDrift, "HyperShift itself changed the payload, and that change waits for the next rollout",
-		keepsDeployed + " The usual cause is an upgrade of the operator that brings another HAProxy image.", rollsNextEdit,
+		nodepool.ManagementDrift, "the payload has changed without an edit that the operator sees, and that change waits for the next rollout",
+		keepsDeployed + " The usual cause is an upgrade of the operator that changes HAProxy, as v0.1.87 does for every older pool.", rollsNextEdit,
 	},
 	{
 		nodepool.CompletedDrift, "the pool uses its newest payload, but the last completed rollout delivered another one",

@@ -46,6 +46,9 @@ func (s Summary) Brief() string {
 	return "unknown"
 }
 
+// IsOrdinaryRollout reports whether the possible states are those that no object tells apart during a rollout.
+func IsOrdinaryRollout(states []nodepool.State) bool { return ordinary.IsRollout(states) }
+
 // Footnote explains the Mark below a table: "NewRollout* may also be ContinuedRollout, with the same Secrets".
 func Footnote(states []nodepool.State) string {
 	text := string(states[0]) + Mark + " " + Alternatives(states)
@@ -132,7 +135,7 @@ func (s Summary) Meaning() string {
 	case s.hasNoSecretsYet():
 		return "the operator stops before it creates the first Secrets and machines of this pool"
 	case ordinary.IsRollout(s.States):
-		return "this is an ordinary rollout. No object tells its two states apart: " + ordinary.Difference
+		return "the operator keeps and renews the Secrets that new machines boot with. " + ordinary.TwoNames
 	case len(s.States) != 1:
 		return ""
 	}

@@ -85,7 +85,7 @@ const (
 	azurePlatform  = "spec.platform.azure"
 )
 
-// hyperShiftRules restate the CEL validations of HyperShift's API at revision 3ee9615567, by kind.
+// hyperShiftRules restate the CEL validations of HyperShift's API at v0.1.89, by kind.
 var hyperShiftRules = map[string][]crossFieldRule{
 	"NodePool": {
 		{"spec.autoScaling", "cannot be combined with spec.replicas", func(in ruleInput) bool { return in.spec.Find("replicas").Exists() }},

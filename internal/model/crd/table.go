@@ -29,8 +29,8 @@ var (
 	supplementTable string
 )
 
-// HyperShiftRevision is the commit of HyperShift whose API the supplement describes.
-const HyperShiftRevision = "3ee9615567"
+// HyperShiftRevision is the commit of HyperShift v0.1.89, whose API the supplement describes.
+const HyperShiftRevision = "0ab229c338"
 
 // IsBuiltIn reports whether the schema comes from the tables, for lack of a CRD.
 func (s *Schema) IsBuiltIn() bool { return s.fullSchema == nil }

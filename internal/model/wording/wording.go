@@ -3,12 +3,9 @@ package wording
 
 import "strings"
 
-// These replace the field path in the cause of a rollout, if the HyperShift operator and not an edit
+// OperatorUpgrade replaces the field path in the cause of a rollout, if the HyperShift operator and not an edit
 // rolls a NodePool.
-const (
-	OperatorFormula = "operator's hash formula"
-	OperatorUpgrade = "upgrade of the operator"
-)
+const OperatorUpgrade = "upgrade of the operator"
 
 // Pool returns the short name of a pool in a Cluster's topology, such as "shop/web" or
 // "shop/control-plane", which approve accepts too.

@@ -27,9 +27,10 @@ type recordedHistory struct {
 func readHistories(t *testing.T) map[string]recordedHistory {
 	t.Helper()
 	byName := map[string]recordedHistory{}
-	for _, file := range []string{"in-place", "dual-hash"} {
+	for file, prefix := range map[string]string{"in-place": "", "dual-hash": "", "released": "released-", "released-edits": "released-"} {
 		r := readRecording(t, "testdata/hypershift/histories/"+file+".json.gz")
 		for _, h := range r.Histories {
+			h.Name = prefix + h.Name
 			byName[h.Name] = recordedHistory{history: h, recording: r}
 		}
 	}
@@ -63,6 +64,7 @@ type poolReport struct {
 	Health, State, EffectiveHash string
 	Candidates                   []string
 	Findings                     []struct{ Rule, Severity string }
+	Secrets                      []struct{ Name, Verdict string }
 }
 
 func (h recordedHistory) report(t *testing.T, s step) poolReport {
@@ -174,9 +176,21 @@ func TestReportsOfRecordedSteps(t *testing.T) {
 		"a scale-up does not date the release":        {history: "scale-up", step: 10, want: `4.22.8 \(by kubectl-client-side-apply\)`},
 		"the edit of the release does":                {history: "scale-up", step: 7, want: `4.22.8 \(by kubectl-client-side-apply 2026-09-20T09:20`},
 		"CompletedDrift is named with its risk":       {history: "dual-revert", step: 14, want: `(?s)\(CompletedDrift\).*within 11 hours.*the state is ManagementDrift`},
-		"an ordinary rollout asks for nothing": {
+		"an ordinary rollout leads with its Secrets, and asks for nothing": {
 			history: "dual-drift-in-flight", step: 7,
-			want: `(?s)NewRollout or ContinuedRollout.*upgrade of the operator`, lack: `possibly|To be sure|skipped checks`,
+			want: `kept for payload .*\(NewRollout or ContinuedRollout\)\s+The operator keeps and renews`, lack: `possibly|To be sure|skipped checks|undetermined`,
+		},
+		"a pool that was paused during the upgrade may lose an edit": {
+			history: "released-migration-while-paused", step: 6,
+			want: `takes\s+its\s+present\s+configuration\s+as\s+rolled\s+out`, lack: `Steady`,
+		},
+		"a rollout after a downgrade is that of the older operator": {
+			history: "released-downgrade", step: 2,
+			want: `(?s)\(Rolling\).*nodepool/downgrade-leftovers`, lack: `NewRollout`,
+		},
+		"the lost edit may be behind the drift": {
+			history: "released-migration-while-paused", step: 8,
+			want: `(?s)\(ManagementDrift\).*If\s+an\s+edit\s+waited`, lack: `only HyperShift itself`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -68,6 +68,8 @@ type step struct {
 	Target string
 	// Chosen is what the operator with two hashes logged in its next reconcile, or zero.
 	Chosen struct{ State, Effective string }
+	// Secrets are the fates after that reconcile and the janitor's next pass, such as kept.
+	Secrets map[string]string
 	// Edit was applied next, unless it is zero. Its outcome is rolls, stays, or abandons for a revert in place.
 	Edit edit
 	// Unseen is true if the operator has not seen the last edit yet, and Hidden if no object shows the last change.

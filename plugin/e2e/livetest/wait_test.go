@@ -28,6 +28,7 @@ func TestWaitAndMetrics(t *testing.T) {
 	scenes := map[string]func(*testing.T, *hosted){
 		"release": testNewRelease, "hostedcluster": testHostedClusterEdit, "stuck": testStuckPool, "repair": testRepairingEdit,
 		"deletion": testDeletion, "endings": testEndings, "watch": testWatchJSON, "metrics": testMetrics,
+		"selector-loop": testSelectorLoop,
 	}
 	maps.Copy(scenes, changeScenes)
 	maps.Copy(scenes, arrivalScenes)

@@ -3,8 +3,8 @@ package ordinary
 
 import "slices"
 
-// Difference says how NewRollout and ContinuedRollout differ, after a sentence that names them.
-const Difference = "both keep the same Secrets, and they differ only in whether an upgrade of the operator has changed the payload during the rollout"
+// TwoNames follows the sentence that says what happens to the Secrets, and explains why a report names two states.
+const TwoNames = "That is so in both NewRollout and ContinuedRollout, which differ only in whether an upgrade of the operator has changed the payload during the rollout"
 
 // IsRollout reports whether the possible states are exactly NewRollout and ContinuedRollout. No object tells these
 // apart, so it is pointless to ask for more input. State is nodepool.State, whose package imports this one.

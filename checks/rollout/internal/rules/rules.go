@@ -32,6 +32,7 @@ func All() []Rule {
 		ownedByTopology,
 		allPoolsAtOnce,
 		losesData,
+		evictingTaint,
 		onDelete,
 		whilePaused,
 		selectorChanged,

@@ -7,6 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/timestamps"
 )
 
@@ -27,7 +29,7 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 
 	for _, o := range tree.DistinctNonNil(edited...) {
 		observed := o.ObservedGeneration()
-		if observed > 0 && observed < o.Generation() {
+		if observed > 0 && observed < o.Generation() && !in.lagsOnlyBySelectorLoop(o) {
 			return chain.Link{
 				Object:  o.Object,
 				Reason:  EditNotObserved,
@@ -49,6 +51,17 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 		Message: "its configuration was edited after the last recorded reconcile",
 		Since:   in.InputEditedAt,
 	}, true
+}
+
+// lagsOnlyBySelectorLoop reports whether an in-place NodePool's MachineSet is behind by one write that changes no
+// machine. From v0.1.86 to v0.1.89, the HyperShift operator removes the cluster's label from the selector in every
+// reconcile, and Cluster API puts it back (OCPBUGS-152233). A new size in the same write shows in the counters.
+func (in *Input) lagsOnlyBySelectorLoop(o *tree.Object) bool {
+	if !in.Tree.IsNodePool() || o.GroupKind() != model.MachineSetKind || o.ObservedGeneration() != o.Generation()-1 {
+		return false
+	}
+	selector := o.Find("spec", "selector", "matchLabels")
+	return selector.Exists() && !selector.Find(wellknown.ClusterNameLabel).Exists()
 }
 
 // unobservedEditStep chooses the limit for an edit that a controller has not observed. If the edit's time is

@@ -1,5 +1,5 @@
 // Package hosted computes how the nodes of a HyperShift HostedCluster reach its API server, which is
-// part of their ignition payload and of the operator's rollout hash. It also names that hash's annotations.
+// part of their ignition payload and of the operator's rollout hash.
 package hosted
 
 import (

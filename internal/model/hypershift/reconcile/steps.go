@@ -3,7 +3,7 @@
 // secret janitor is a separate controller, which repeats only the steps that lead to the payload's
 // hash.
 //
-// It follows hypershift-operator/controllers/nodepool at revision 3ee9615567.
+// It follows hypershift-operator/controllers/nodepool at v0.1.89.
 package reconcile
 
 import "strings"

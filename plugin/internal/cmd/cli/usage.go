@@ -17,9 +17,9 @@ const (
 		"These read saved objects, a kubeconfig context, or the management cluster's kubeconfig Secrets. CLUSTER can be NAMESPACE/NAME."
 
 	// GenerationUsage describes --operator-generation.
-	GenerationUsage = "design of the HyperShift operator: auto, A, B or C\n" +
-		"In A, which all known releases have, every change of the payload replaces nodes. " +
-		"In B and C, HyperShift's own changes wait for the next rollout. In C, the MachineDeployment records its configuration."
+	GenerationUsage = "design of the HyperShift operator: auto, A or C\n" +
+		"In A, up to v0.1.86, every change of the payload replaces nodes. " +
+		"In C, from v0.1.87, HyperShift's own changes wait for the next rollout."
 
 	// AssumeUsage describes --assume.
 	AssumeUsage = "supply a NodePool's hash or version that no object stores, as [POOL:]KEY=VALUE\n" +

@@ -46,7 +46,7 @@ func TestDemoShowsEverything(t *testing.T) {
 		nodepool.ContinuedRollout, nodepool.SupersededRollout, nodepool.Settled, nodepool.Rolling, nodepool.WillRoll,
 		nodepool.Undetermined, nodepool.Deleting,
 	})
-	assert.Subset(t, slices.Collect(maps.Keys(generations)), []nodepool.Generation{nodepool.GenerationA, nodepool.GenerationBC, nodepool.GenerationC})
+	assert.Subset(t, slices.Collect(maps.Keys(generations)), []nodepool.Generation{nodepool.GenerationA, nodepool.GenerationC})
 	assert.Len(t, upgrades, 2)
 	assert.Greater(t, len(clusters), 3)
 	own := map[pools.State]bool{}

@@ -21,7 +21,7 @@ import (
 // Options holds the shared flags. Each command defines only those that it needs.
 type Options struct {
 	cli.InputOptions
-	Generation string   // Which HyperShift operator behaviour to assume: auto, A, B or C.
+	Generation string   // Which HyperShift operator behaviour to assume: auto, A or C.
 	Assume     []string // Facts about NodePools that no object records (--assume).
 	Payloads   bool     // Whether to inspect ignition payloads.
 	Demo       bool     // Whether to read the built-in sample.
@@ -37,7 +37,7 @@ func New(sh *cli.Shared) Options {
 }
 
 // Generations returns the values of --operator-generation.
-func Generations() []string { return []string{"auto", "A", "B", "C"} }
+func Generations() []string { return []string{"auto", "A", "C"} }
 
 // AddSelectionFlags adds the arguments and flags that select pools, and --stuck-after.
 func (o *Options) AddSelectionFlags(cmd *cobra.Command) {
@@ -74,10 +74,10 @@ func (o *Options) CompleteParameters() error {
 	o.parameters = nodepool.Parameters{Payloads: o.Payloads}
 	switch o.Generation {
 	case "auto":
-	case "A", "B", "C":
+	case "A", "C":
 		o.parameters.Generation = nodepool.Generation(o.Generation)
 	default:
-		return fmt.Errorf("--operator-generation %q: use auto, A, B or C", o.Generation)
+		return fmt.Errorf("--operator-generation %q: use auto, A or C", o.Generation)
 	}
 
 	for _, text := range o.Assume {

@@ -102,7 +102,7 @@ func readVersion(b cli.Build) versionInfo {
 		GoVersion: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
 		Rules: len(catalog.Rules()), ClusterAPI: rollout.ClusterAPI,
 		Contracts: contracts{
-			ClusterAPI: []string{"v1beta1", "v1beta2"}, CAPTF: contract.V1Alpha1().Version, OperatorGenerations: []string{"A", "B", "C"},
+			ClusterAPI: []string{"v1beta1", "v1beta2"}, CAPTF: contract.V1Alpha1().Version, OperatorGenerations: []string{"A", "C"},
 		},
 	}
 }

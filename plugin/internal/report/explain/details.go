@@ -45,7 +45,7 @@ func (s *nodePoolDetailsWriter) writeIntro() {
 	p := s.pool
 	s.Heading("Details")
 	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
-	operatorBehavior := p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + "."
+	operatorBehavior := p.Operator.Meaning() + " Evidence: " + p.Operator.Basis + "."
 	for _, text := range []string{about, operatorBehavior, p.Headline()} {
 		s.Line(s.Wrap(ShortenAndClean(text), "  ", "    "))
 	}

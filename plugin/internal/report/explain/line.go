@@ -65,7 +65,7 @@ func nodePoolLine(p *nodepool.Pool) *Line {
 		Payload:            cmp.Or(p.EffectiveHash, "?"),
 		Rollout:            rolloutText(p),
 		Release:            ReleaseText(p),
-		operatorGeneration: string(p.Operator.Value),
+		operatorGeneration: storedGeneration(p.Operator),
 		platform:           p.Platform,
 		upgradeType:        p.UpgradeType,
 		secretState:        secretstate.Of(p).Brief(),

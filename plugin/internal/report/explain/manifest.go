@@ -117,7 +117,8 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		input:   p.Snapshot,
 		size:    sizeOf(p.Object).String(),
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
-		secrets: "For each version of the nodes' payload, the HyperShift operator creates a token Secret and a user-data Secret in namespace " + p.ControlPlaneNamespace + ".",
+		secrets: "For each version of the nodes' payload, the HyperShift operator creates a token Secret and a user-data Secret in namespace " + p.ControlPlaneNamespace + ". " +
+			"To see what an edit does to them, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP",
 	}
 	strategy := poolspec.OwnStrategy(p.Object)
 	m.strategy = strategyText(strategy)

@@ -18,10 +18,7 @@ func NodePoolCauses(p *nodepool.Pool) []string {
 		return texts
 	}
 
-	_, operatorChangedHashInput := p.AppendedEndpoint()
 	switch {
-	case operatorChangedHashInput:
-		return append(texts, "nobody edited the configuration: a newer HyperShift operator adds the API endpoint to the configuration that it hashes")
 	case slices.ContainsFunc(causes, isCausedByOperator): // The cause already names the operator.
 		return texts
 	case p.Object.Get("metadata", "managedFields").Exists():
@@ -30,6 +27,4 @@ func NodePoolCauses(p *nodepool.Pool) []string {
 	return append(texts, "to see the edit and its author, export the objects with --show-managed-fields")
 }
 
-func isCausedByOperator(c pools.Cause) bool {
-	return c.Path == wording.OperatorFormula || c.Path == wording.OperatorUpgrade
-}
+func isCausedByOperator(c pools.Cause) bool { return c.Path == wording.OperatorUpgrade }

@@ -58,16 +58,27 @@ func ReleaseText(p *nodepool.Pool) string {
 	return have.Value + " to " + want.Value
 }
 
+// unconfirmedGeneration is how a Line stores generation C if it is Unconfirmed. Stored reports have this text.
+const unconfirmedGeneration = "B/C"
+
+// storedGeneration returns the text that a Line keeps for operatorText.
+func storedGeneration(operator nodepool.Operator) string {
+	if operator.Unconfirmed {
+		return unconfirmedGeneration
+	}
+	return string(operator.Value)
+}
+
 // operatorText returns the OPERATOR cell. It says what the HyperShift operator does if HyperShift itself
 // changes the nodes' ignition payload, as with a new HAProxy image. Its older releases, generation A, roll
-// the nodes at once. The generations B and C defer that to the user's next edit.
+// the nodes at once. Generation C defers that to the user's next edit.
 func operatorText(generation string) string {
 	switch nodepool.Generation(generation) {
 	case nodepool.GenerationA:
 		return "rolls"
-	case nodepool.GenerationB, nodepool.GenerationC:
+	case nodepool.GenerationC, "B": // Stored reports of earlier releases may have the generation B.
 		return "defers"
-	case nodepool.GenerationBC:
+	case unconfirmedGeneration:
 		return "may-defer"
 	}
 	return generation

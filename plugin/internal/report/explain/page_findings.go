@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -31,6 +32,8 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 		switch {
 		case f.Suppressed != nil:
 			suppressed++
+		case telling >= 0 && f.Rule == hazards.UndeterminedRule && secretstate.IsOrdinaryRollout(l.candidates):
+			// The fate of the Secrets is certain, and the tag would suggest otherwise.
 		case telling >= 0:
 			sections[telling].tags = append(sections[telling].tags, f)
 		default:

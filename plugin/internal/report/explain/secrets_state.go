@@ -15,6 +15,9 @@ import (
 // the user is then told which input would decide it.
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
 	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide), completedDriftText(p)}
+	if p.MayLoseWaitingEdit() {
+		sentences = append(sentences, nodepool.LostEditWarning)
+	}
 
 	if !summary.Alike { // The states keep different Secrets.
 		sentences = append(sentences, howToBeSure(p, wide))
@@ -53,7 +56,10 @@ func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	if p.Hashes.Current.Set() {
 		payload += " " + p.Hashes.Current.Value
 	}
-	what := "No object shows what changes in " + payload + "; usually an operator upgrade has brought another HAProxy image."
+	what := "No object shows what changes in " + payload + "; usually an operator upgrade has changed HAProxy."
+	if p.State == nodepool.ManagementDrift {
+		what += " If an edit waited in the paused or blocked pool during the upgrade to v0.1.87 or later, that edit is postponed too."
+	}
 	if wide {
 		return what // the details say when it rolls out
 	}

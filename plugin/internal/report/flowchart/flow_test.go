@@ -11,7 +11,7 @@ import (
 
 // everyWorld gives each input every value that can make a difference.
 func everyWorld(visit func(nodepool.World)) {
-	for _, g := range []nodepool.Generation{nodepool.GenerationA, nodepool.GenerationB, nodepool.GenerationC} {
+	for _, g := range []nodepool.Generation{nodepool.GenerationA, nodepool.GenerationC} {
 		for _, d := range []string{"", "h", "d"} {
 			for _, c := range []string{"", "h", "d", "c"} {
 				for _, dv := range []string{"", "v", "x"} {
