@@ -24,21 +24,21 @@ func TestVersionsThatClusterAPISupports(t *testing.T) {
 		changed, base []string
 		want          string
 	}{
-		"too new":                        {under("v1.7.4", "v1.31.1"), under("v1.7.4", "v1.30.4"), "^warning .*Cluster API v1.7.4 .* supports v1.24 to v1.30$"},
-		"a patch release adds it":        {under("v1.8.1", "v1.31.1"), under("v1.8.0", "v1.30.4"), "^$"},
-		"the one before":                 {under("v1.8.0", "v1.31.1"), under("v1.8.0", "v1.30.4"), "^warning"},
-		"the base has it too":            {under("v1.7.4", "v1.31.2"), under("v1.7.4", "v1.31.1"), "^$"},
-		"further out":                    {under("v1.7.4", "v1.32.1"), under("v1.7.4", "v1.31.1"), "^warning"},
-		"a release drops it":             {under("v1.13.2", "v1.29.4"), under("v1.12.8", "v1.29.4"), "^warning .*supports v1.30 to"},
-		"on the way back":                {under("v1.13.2", "v1.29.4"), under("v1.13.2", "v1.28.4"), "^$"},
-		"a release beyond the table":     {under("v1.40.0", "v1.60.0"), under("v1.40.0", "v1.59.0"), "^$"},
-		"the last release that was seen": {under("v1.14.4", "v1.38.0"), under("v1.14.4", "v1.37.1"), "^warning .*supports v1.31 to v1.37$"},
-		"a patch release may add it":     {under("v1.14.5", "v1.38.0"), under("v1.14.5", "v1.37.1"), "^$"},
-		"but no further minor":           {under("v1.14.5", "v1.39.0"), under("v1.14.5", "v1.38.0"), "^warning .*supports at most v1.31 to v1.38$"},
-		"a known fault says more":        {under("v1.12.7", "v1.36.1"), under("v1.12.7", "v1.35.4"), "^$"},
-		"no release is shown":            {under("v1.7.4", "v1.31.1")[1:], under("v1.7.4", "v1.30.4")[1:], "^$"},
-		"once for a topology":            {topology("v1.33.1"), topology("v1.32.1"), "^warning [^\n]*$"},
-		"another bootstrap provider":     {append(workersOf("RKE2ConfigTemplate", "v1.33.1+rke2r1", "{}"), core("v1.9.5")), nil, "^warning"},
+		"too new":                       {under("v1.7.4", "v1.31.1"), under("v1.7.4", "v1.30.4"), "^warning .*Cluster API v1.7.4 .* supports v1.24 to v1.30$"},
+		"a patch release adds it":       {under("v1.8.1", "v1.31.1"), under("v1.8.0", "v1.30.4"), "^$"},
+		"the one before":                {under("v1.8.0", "v1.31.1"), under("v1.8.0", "v1.30.4"), "^warning"},
+		"the base has it too":           {under("v1.7.4", "v1.31.2"), under("v1.7.4", "v1.31.1"), "^$"},
+		"further out":                   {under("v1.7.4", "v1.32.1"), under("v1.7.4", "v1.31.1"), "^warning"},
+		"a release drops it":            {under("v1.13.2", "v1.29.4"), under("v1.12.8", "v1.29.4"), "^warning .*supports v1.30 to"},
+		"on the way back":               {under("v1.13.2", "v1.29.4"), under("v1.13.2", "v1.28.4"), "^$"},
+		"a release beyond the table":    {under("v1.40.0", "v1.60.0"), under("v1.40.0", "v1.59.0"), "^$"},
+		"the last release without it":   {under("v1.14.5", "v1.38.0"), under("v1.14.5", "v1.37.1"), "^warning .*supports v1.31 to v1.37$"},
+		"a later patch release":         {under("v1.14.6", "v1.38.0"), under("v1.14.6", "v1.37.1"), "^$"},
+		"the next minor lacks it again": {under("v1.15.0", "v1.38.0"), under("v1.15.0", "v1.37.1"), "^warning .*supports v1.32 to v1.37$"},
+		"a known fault says more":       {under("v1.12.7", "v1.36.1"), under("v1.12.7", "v1.35.4"), "^$"},
+		"no release is shown":           {under("v1.7.4", "v1.31.1")[1:], under("v1.7.4", "v1.30.4")[1:], "^$"},
+		"once for a topology":           {topology("v1.33.1"), topology("v1.32.1"), "^warning [^\n]*$"},
+		"another bootstrap provider":    {append(workersOf("RKE2ConfigTemplate", "v1.33.1+rke2r1", "{}"), core("v1.9.5")), nil, "^warning"},
 	} {
 		assert.Regexp(t, test.want, findingsOf(t, unsupportedVersion, test.changed, test.base), name)
 	}

@@ -23,7 +23,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	// vars are what the CEL conditions in k can read. As in a CRD's rules, self is new and oldSelf is old.
 	vars := variables{
 		self: k.comparedFields(changed), oldSelf: k.comparedFields(old), cluster: old.Cluster,
-		name: stringAt(changed.Object, "metadata.name"), recorded: k.haveRecordAnnotations(old.Machines),
+		name: stringAt(changed.Object, "metadata.name"),
 	}
 	vars.poolAnnotations, _ = valueAt(changed.MachinePool, "metadata.annotations").(Object)
 
@@ -61,7 +61,7 @@ func (k *Kind) comparedFields(s State) Object {
 // addedEmptyLists finds an edit such as `strategicPatches: []`, which changes nothing on a machine, and yet may
 // keep every Machine from matching its control plane.
 func (k *Kind) addedEmptyLists(changed Object, vars variables) []Change {
-	if len(k.KeepsEmptyLists) == 0 || apiVersion(changed) != k.Versions[len(k.Versions)-1] {
+	if len(k.KeepsEmptyLists) == 0 || !slices.Contains(k.storageVersions(), apiVersion(changed)) {
 		return nil
 	}
 	var changes []Change
@@ -74,6 +74,13 @@ func (k *Kind) addedEmptyLists(changed Object, vars variables) []Change {
 		}
 	}
 	return changes
+}
+
+func (k *Kind) storageVersions() []string {
+	if len(k.StorageVersions) > 0 {
+		return k.StorageVersions
+	}
+	return k.Versions[len(k.Versions)-1:]
 }
 
 // compareFields classifies each field that differs between the normalized specs in vars. The result has

@@ -18,7 +18,8 @@ kinds:
     fields: [version, machineTemplate.spec.infrastructureRef]
   - effect: none
     fields: [replicas, machineTemplate.metadata, machineTemplate.spec.deletion, machineTemplate.nodeDrainTimeout,
-      machineTemplate.nodeVolumeDetachTimeout, machineTemplate.nodeDeletionTimeout]
+      machineTemplate.nodeVolumeDetachTimeout, machineTemplate.nodeDeletionTimeout, machineTemplate.spec.taints,
+      machineTemplate.spec.readinessGates, machineTemplate.readinessGates]
 
 - kind: Any hosted control plane
   role: hostedControlPlane

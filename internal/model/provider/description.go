@@ -91,9 +91,12 @@ type Kind struct {
 	// and map entries in Go. This does not extend to the fields below them.
 	Nullable []string `json:"nullable"`
 	// KeepsEmptyLists are the fields in or below which the controller tells an empty list from an absent one. Its
-	// record of a Machine omits the list, so no Machine would ever match. That holds only for the last of Versions,
+	// record of a Machine omits the list, so no Machine would ever match. That holds only for StorageVersions,
 	// because a conversion drops the list.
 	KeepsEmptyLists []string `json:"keepsEmptyLists"`
+	// StorageVersions are the API versions that releases in use store without a conversion. The default is the
+	// last of Versions.
+	StorageVersions []string `json:"storageVersions"`
 	// Annotations are the keys of the annotations that the controller reads like fields of the spec. They have no dots.
 	Annotations []string `json:"annotations"`
 	// Sensitive lists field names below which no value is printed. Package data reads it.
@@ -150,12 +153,15 @@ type Kind struct {
 	since string
 }
 
-// Move converts a field of another API version. If both fields are set, To wins.
+// Move converts a field of another API version. If both fields are set, To wins, unless Overwrites is true.
 type Move struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 	// In lists the API versions that have From; empty means all.
 	In []string `json:"in"`
+	// Overwrites is true if a webhook copies From over To at every write. A stored object then has both, and To
+	// is stale as soon as a manifest edits From.
+	Overwrites bool `json:"overwrites"`
 	// Implies are the values that conversion sets when From is not empty.
 	Implies map[string]any `json:"implies"`
 }

@@ -227,7 +227,7 @@ func (k *Kind) tableRows() []string {
 		addRow("May be refused", sentenceOf(c.Message), c.Field)
 	}
 	if len(k.KeepsEmptyLists) > 0 {
-		note := "This row applies only if you add an empty list in " + k.Versions[len(k.Versions)-1] + ". The provider may then replace the machines without end."
+		note := "This row applies only if you add an empty list in " + strings.Join(k.storageVersions(), " or ") + ". The provider may then replace the machines without end."
 		addRow(effectTitles[Unknown], note, k.KeepsEmptyLists...)
 	}
 	for _, r := range k.Effects {
@@ -257,7 +257,10 @@ func (k *Kind) tableRows() []string {
 	}
 	addRow("Defaults", "", defaults...)
 	for _, m := range k.Moved {
-		if m.From != m.To {
+		switch {
+		case m.Overwrites:
+			addRow("Alias", "This field is another name for "+codeSpans(m.To)+", and overwrites it if both are set.", m.From)
+		case m.From != m.To:
 			addRow("Alias", strings.TrimSuffix("This field is another name for "+codeSpans(m.To)+" in "+strings.Join(m.In, ", "), " in ")+".", m.From)
 		}
 	}

@@ -59,6 +59,10 @@ var edits = map[string][]string{
 	},
 	"OtherManagedControlPlane": {"none version: <v1|v2>"},
 	"RKE2ControlPlane": {
+		"uncertain rolloutStrategy: {}, replicas: <3|2>", "none rolloutStrategy: {}, replicas: 2, registrationAddress: <a|b>",
+		"none rolloutStrategy: {}, replicas: <3|2>, serverConfig: {externalDatastoreSecret: {name: a}}",
+		"uncertain replicas: 3, rolloutStrategy: {rollingUpdate: {maxSurge: <1|2>}}", "none replicas: 3, rolloutStrategy: {rollingUpdate: {maxSurge: <1|0>}}",
+		"uncertain replicas: <3|1>, rolloutStrategy: {rollingUpdate: {maxSurge: 0}}",
 		"none agentConfig: {<|airGapped: false, nodeLabels: [], additionalUserData: {}>}",
 		"replace serverConfig: {<|auditPolicySecret: {}>}",
 		"replace <|gzipUserData: false>", "replace agentConfig: {<|kubelet: {}>}", "replace agentConfig: {nodeAnnotations: {<|a.b/c: ''>}}",
@@ -72,6 +76,10 @@ var edits = map[string][]string{
 		"unknown api: <v1beta2|v2>, <files|writeFiles>: [a]",
 	},
 	"TalosControlPlane": {
+		"unknown api: v1beta1, controlPlaneConfig: {controlplane: {<|strategicPatches: []>}}",
+		"none api: v1beta1, <|minReadySeconds: 30, machineNamingStrategy: {template: a}>",
+		"none api: v1beta1, machineTemplate: {spec: {<|taints: [{key: a}], readinessGates: [{conditionType: B}]>}}",
+		"replace api: <v1alpha3|v1beta1>, controlPlaneConfig: {controlplane: {<|talosVersion: v1.12>}}",
 		"unknown api: v1alpha3, controlPlaneConfig: {controlplane: {<|strategicPatches: []>}}",
 		"none api: v1alpha3, controlPlaneConfig: {controlplane: {<strategicPatches: []|>}}",
 		"none api: v1alpha3, controlPlaneConfig: {init: {<|strategicPatches: []>}}",
@@ -85,6 +93,12 @@ var edits = map[string][]string{
 		"replace kthreesConfigSpec: {serverConfig: {<|disableCloudController: false>}}", "replace kthreesConfigSpec: {serverConfig: {<|cloudProviderName: ''>}}",
 	},
 	"K0sControlPlane": {
+		"replace machineTemplate: {infrastructureRef: {name: <a|b>}, spec: {infrastructureRef: {name: a}}}",
+		"replace machineTemplate: <{infrastructureRef: {name: a}, spec: {infrastructureRef: {name: a}}}|{spec: {infrastructureRef: {name: b}}}>",
+		"none machineTemplate: {infrastructureRef: {name: a}<, spec: {infrastructureRef: {name: a}}|>}",
+		"unknown k0sConfigSpec: {<|k0s: {spec: {network: {controlPlaneLoadBalancing: {enabled: true}}}}>}",
+		"unknown k0sConfigSpec: {k0s: {spec: {<api: {sans: [a]}|>}}}", "none <|remediation: {maxRetry: 3}>",
+		"inPlace k0sConfigSpec: {downloadURL: <a|b>}", "replace updateStrategy: Recreate, k0sConfigSpec: {downloadURL: <a|b>}",
 		"unknown k0sConfigSpec: {<|args: []>}", "none api: v1beta1, k0sConfigSpec: {<|args: []>}",
 		"unknown k0sConfigSpec: {k0s: {spec: {storage: {type: <etcd|kine>}}}}", "none k0sConfigSpec: {k0s: {spec: {network: {provider: <a|b>}}}}",
 		"inPlace version: v1.<32|30>.0", "inPlace version: v1.32.0<|+k0s.1>", "replace version: v1.32.<0|1>, k0sConfigSpec: {args: [<a|b>]}",
@@ -185,7 +199,7 @@ var edits = map[string][]string{
 		"replace pool: {version: v1.30.<1|2>}, resources: [{spec: {}}]", "unknown resources: [{spec: {vmSize: <a|b>}}]",
 		"unknown pool: {version: v1.30.<1|2>}, resources: [{spec: {orchestratorVersion: 1.30.1}}]",
 	},
-	"GCPManagedMachinePool":     {"replace pool: {version: v1.30.<2|1>}", "none pool: {version: v1.30.1-gke.<1|2>}", "none imageType: <cos|COS>", "none kubernetesLabels: {a: <b|c>}", "none <|kubernetesTaints: [{key: a}]>", "none diskSizeGB: <1|2>", "refused diskSizeGb: <1|2>"},
+	"GCPManagedMachinePool":     {"replace pool: {version: v1.30.<2|1>}", "none pool: {version: v1.30.1-gke.<1|2>}", "none imageType: <cos|COS>", "none kubernetesLabels: {a: <b|c>}", "none <|kubernetesTaints: [{key: a}]>", "uncertain diskSizeGB: <1|2>", "refused diskSizeGb: <1|2>"},
 	"ProxmoxMachineTemplate":    {"accepted network: {networkDevices: [{<|model: virtio>}]}", "refused <|full: false>", "uncertain api: v1alpha1, numCores: <1|2>"},
 	"TinkerbellMachineTemplate": {"refused a: <b|c>", "uncertain <api: v1beta1,|> a: <b|c>"},
 	"Metal3DataTemplate":        {"refused metaData: {strings: [{value: <a|b>}]}", "accepted clusterName: <a|b>"},
@@ -249,6 +263,28 @@ func TestIgnoredEdits(t *testing.T) {
 	}
 }
 
+func TestEditsOfAGKEPool(t *testing.T) {
+	for fields, want := range map[string]string{
+		"instanceType: <a|b>":                        "replace",
+		"machineType: a<|, instanceType: b>":         "replace",
+		"machineType: a<, instanceType: b|>":         "replace",
+		"machineType: a<|, instanceType: a>":         "none",
+		"<instanceType: a|>":                         "none",
+		"<|nodeSecurity: {workloadMetadataMode: a}>": "replace",
+		"nodeSecurity: {<workloadMetadataMode: a|>}": "none",
+		"nodeSecurity: {sandboxType: <a|b>}":         "refused",
+		"<|upgradeSettings: {maxSurge: 2}>":          "none",
+		"<|architectureTaintBehavior: none>":         "unknown",
+		"reservationAffinity: {key: <a|b>}":          "refused",
+	} {
+		t.Run(fields, func(t *testing.T) {
+			k := kindNamed(t, "GCPManagedMachinePool")
+			side := func(group string) State { return state(t, k, "api: v1beta1, "+edit.ReplaceAllString(fields, group)) }
+			assert.Equal(t, want, result(k, side("$1"), side("$2")))
+		})
+	}
+}
+
 func TestAutoscaledScaleSetIsNotReplaced(t *testing.T) {
 	for manager, want := range map[string]string{"cluster-autoscaler": "manual", "": "manual", "false": "replace"} {
 		t.Run(manager, func(t *testing.T) {
@@ -295,6 +331,10 @@ func TestOutdated(t *testing.T) {
 		{kind: "RKE2ControlPlane", plane: "serverConfig: {cni: a}, files: [a]", want: "spec.files", partial: true},
 		{kind: "RKE2ControlPlane", plane: "serverConfig: {cni: a}", annotations: `controlplane.cluster.x-k8s.io/rke2-server-configuration: '{"cni":"b","etcd":{}}'`, want: "spec.serverConfig.cni"},
 		{kind: "K0sControlPlane", plane: "version: v1.30.1+k0s.1, k0sConfigSpec: {preK0sCommands: [a]}", annotations: `k0s.controlplane.cluster.x-k8s.io/k0s-config: '{"preStartCommands":["a"]}'`},
+		{
+			kind: "K0sControlPlane", plane: "machineTemplate: {infrastructureRef: " + ref + "}", template: "b",
+			annotations: `k0s.controlplane.cluster.x-k8s.io/k0s-config: '{}'`, want: "spec.machineTemplate.infrastructureRef.name",
+		},
 		{kind: "OtherControlPlane", plane: "version: v1.30.1", partial: true},
 	} {
 		changes, complete := kindNamed(t, v.kind).Outdated(Object{"spec": parse(t, v.plane)}, Machine{

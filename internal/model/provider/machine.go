@@ -54,6 +54,9 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 	knowsOldTemplate := hasName && hasKind
 	if knowsOldTemplate && k.refersToMachineTemplate(controlPlane) {
 		kind, group, _ := strings.Cut(groupKind, ".")
+		for _, name := range k.aliases(templateRefField) {
+			setField(spec, name, nil) // Another name of the field may overwrite it.
+		}
 		setField(spec, templateRefField, Object{"apiGroup": group, "kind": kind, "name": name})
 	}
 
@@ -87,19 +90,6 @@ func (k *Kind) machineVersion(m Machine, controlPlaneVersion string) string {
 		return version + "+" + suffix
 	}
 	return version
-}
-
-// haveRecordAnnotations reports whether there are Machines, and each has the annotations in which the provider
-// records its configuration. A Machine from an older release may lack them.
-func (k *Kind) haveRecordAnnotations(machines []Object) bool {
-	for _, machine := range machines {
-		for _, record := range k.ConfigRecords {
-			if _, found := annotation(machine, record.Annotation); !found && record.Annotation != "" {
-				return false
-			}
-		}
-	}
-	return len(machines) > 0
 }
 
 // read returns the Machine's copy of a part of the control plane's spec. RKE2, for example, copies

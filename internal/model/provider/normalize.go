@@ -19,8 +19,6 @@ type State struct {
 	// MachinePool, BootstrapConfig and Cluster surround a pool. Cluster is the managed
 	// control plane if there is one, else the Cluster's infrastructure.
 	MachinePool, BootstrapConfig, Cluster Object
-	// Machines are the existing Machines of a control plane, as far as they are known.
-	Machines []Object
 }
 
 // normalize returns a copy of a state's spec in the form that the controller compares, so that an edit
@@ -114,7 +112,7 @@ func (m Move) apply(spec Object, version string) {
 		return
 	}
 	setField(spec, m.From, nil)
-	if isZero(valueAt(spec, m.To)) {
+	if isZero(valueAt(spec, m.To)) || m.Overwrites && !isZero(value) {
 		setField(spec, m.To, value)
 	}
 	if !isZero(value) { // the provider's conversion then sets other fields too
@@ -129,7 +127,7 @@ func (k *Kind) aliases(field string) []string {
 	out := []string{field}
 	for _, description := range k.ownAndContract() {
 		for _, m := range description.Moved {
-			if m.To == field {
+			if m.To == field && !slices.Contains(out, m.From) {
 				out = append(out, m.From)
 			}
 		}

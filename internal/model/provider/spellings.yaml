@@ -12,7 +12,7 @@
   versions: [v1alpha1, v1beta1, v1beta2]
   kinds: [RKE2Config, RKE2ConfigTemplate]
 - group: bootstrap.cluster.x-k8s.io
-  versions: [v1alpha3, v1beta1]
+  versions: [v1alpha3, v1beta1, v1beta2]
   kinds: [TalosConfig, TalosConfigTemplate]
 - group: controlplane.cluster.x-k8s.io
   versions: [v1alpha3, v1alpha4, v1beta1, v1beta2]

@@ -35,9 +35,6 @@ type Support struct {
 	From   string `json:"from"`
 	Oldest int    `json:"oldest"`
 	Newest int    `json:"newest"`
-	// Guessed is true for a release that was not seen. The row only spares its users a warning that may be
-	// false, so neither advice nor the manual names it.
-	Guessed bool `json:"guessed"`
 }
 
 var supportTables = sync.OnceValue(func() (tables map[Product]supportTable) {
@@ -74,7 +71,7 @@ func (p Product) Supports(release version.Version) Support {
 // FirstToSupport returns the oldest release that is known to support a version, or "" if there is none.
 func (p Product) FirstToSupport(kubernetes version.Version) string {
 	for _, row := range supportTables()[p].Releases {
-		if !row.Guessed && !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {
+		if !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {
 			return row.From
 		}
 	}
@@ -96,11 +93,7 @@ func (s Support) String() string {
 	if s.Newest == 0 {
 		return "no minor before " + version.MinorOf(1, s.Oldest)
 	}
-	minors := version.MinorOf(1, s.Oldest) + " to " + version.MinorOf(1, s.Newest)
-	if s.Guessed {
-		return "at most " + minors
-	}
-	return minors
+	return version.MinorOf(1, s.Oldest) + " to " + version.MinorOf(1, s.Newest)
 }
 
 // writeSupportDocs writes the section of docs/providers.md.
@@ -110,10 +103,6 @@ func writeSupportDocs(b *bytes.Buffer) {
 		table := supportTables()[product]
 		fmt.Fprintf(b, "\n| [%s](%s) release | Supported Kubernetes versions |\n|---|---|\n", product, table.Source)
 		for _, row := range table.Releases {
-			if row.Guessed {
-				fmt.Fprintf(b, "| Patch releases that are newer than this table | Not known; `check` assumes %s |\n", row)
-				continue
-			}
 			fmt.Fprintf(b, "| %s | %s |\n", row.From, row)
 		}
 	}

@@ -31,7 +31,9 @@ Cluster API:
   - {from: v1.13.6, oldest: 30, newest: 37}
   - {from: v1.14.0, oldest: 31, newest: 36}
   - {from: v1.14.1, oldest: 31, newest: 37}
-  - {from: v1.14.5, oldest: 31, newest: 38, guessed: true} # The notes of v1.14.4 end at v1.37. This is the most that the support policy adds to a branch.
+  - {from: v1.14.6, oldest: 31, newest: 38}
+  - {from: v1.15.0, oldest: 32, newest: 37}
+  - {from: v1.15.1, oldest: 32, newest: 38}
 
 Talos:
   source: https://github.com/siderolabs/talos/tree/ad8823176/pkg/machinery/compatibility

@@ -29,7 +29,7 @@ var updateRules = map[string][]string{
 	"GCPManagedClusterTemplate v1beta1": {"refused region: <a|b>", "accepted network: {<|mtu: 1460>}", "refused <|network: {mtu: 1460}>"},
 	"GCPMachineTemplate v1beta1": {
 		"refused <|publicIP: false>", "accepted <|preemptible: false>", "refused <|shieldedInstanceConfig: {}>",
-		"refused additionalLabels: {a: <b|c>}", "accepted <|ipForwarding: Enabled>",
+		"accepted additionalLabels: {a: <b|c>}", "accepted <|additionalNetworkTags: [a]>", "accepted <|ipForwarding: Enabled>",
 	},
 	"GCPMachine v1beta1": {"refused instanceType: <a|b>", "accepted additionalLabels: {a: <b|c>}", "accepted <providerID: a|>"},
 	"GCPManagedControlPlane v1beta1": {
@@ -55,7 +55,7 @@ var updateRules = map[string][]string{
 		"accepted failureDomains: [{name: a, project: <a|b>, zone: {network: {}}}]",
 	},
 
-	"DOMachineTemplate v1beta1": {"refused size: <a|b>"},
+	"DOMachineTemplate v1beta1": {"refused size: <a|b>", "accepted <|publicNetworking: true>", "refused <|publicNetworking: false>"},
 	"DOClusterTemplate v1beta1": {"refused region: <a|b>", "accepted <|network: {}>"},
 	"DOMachine v1beta1":         {"refused size: <a|b>", "accepted additionalTags: [<a|b>]"},
 	"DOCluster v1beta1":         {"refused region: <a|b>", "accepted network: {vpc: {vpc_uuid: <a|b>}}"},

@@ -11,7 +11,6 @@ import (
 func (m *assessment) compareControlPlane(p *pool) outcome {
 	c := &providerChange{description: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)
-	c.old.Machines = readableData(m.childrenByOwner[p.new.Reference()])
 	result := m.compareWithProvider(p, c)
 
 	resumeReason := m.standaloneResumeReason(p)

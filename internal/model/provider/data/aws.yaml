@@ -273,7 +273,8 @@ kinds:
   harmless: [accessConfig, accessEntries, addons, associateOIDCProvider, bastion, bootstrapSelfManagedAddons, disableVPCCNI,
     encryptionConfig, endpointAccess, iamAuthenticatorConfig, kubeProxy, logging, network, oidcIdentityProviderConfig,
     partition, restrictPrivateSubnets, roleAdditionalPolicies, roleName, rolePath, rolePermissionsBoundary,
-    secondaryCidrBlock, sshKeyName, tokenMethod, upgradePolicy, vpcCni]
+    secondaryCidrBlock, sshKeyName, tokenMethod, upgradePolicy, vpcCni, controlPlaneScalingConfig,
+    oidcIdentityProviderConfigs, podIdentityAssociations]
   newMachinesOnly: &imageLookup [imageLookupFormat, imageLookupOrg, imageLookupBaseOS]
   defaults:
     accessConfig?.authenticationMode: config_map
@@ -333,12 +334,12 @@ kinds:
   versions: [v1beta2]
   reachesPools: [clusterRegistryConfig]
   harmless: [additionalTags, auditLogRoleARN, autoNode, availabilityZones, channel, channelGroup, cloudWatchlogForwarder,
-    defaultMachinePoolSpec, endpointAccess, etcdEncryptionKMSARN, externalAuthProviders, installerRoleARN, network, region,
+    defaultMachinePoolSpec, deleteProtection, endpointAccess, etcdEncryptionKMSARN, externalAuthProviders, installerRoleARN, network, region,
     rolesRef, rosaNetworkRef, rosaRoleConfigRef, s3LogForwarder, subnets, supportRoleARN, versionGate, workerRoleARN]
   defaults: {fips: Disabled, enableExternalAuthProviders: false}
   immutable:
     whileSet: [rosaClusterName, domainPrefix, fips, oidcID, enableExternalAuthProviders, billingAccount, provisionShardID,
-      trustPolicyExternalID]
+      trustPolicyExternalID, ec2MetadataHttpTokens]
     pointers: {v1beta2: []}
 
 - kind: AWSCluster

@@ -7,12 +7,18 @@ since: v1beta1
 fixedImages:
   DOMachineTemplate: [image]
 kinds:
-- {kind: DOMachineTemplate, group: infrastructure, role: template, immutable: {always: ["*"], pointers: {v1beta1: [providerID]}}}
+- kind: DOMachineTemplate
+  group: infrastructure
+  role: template
+  defaults: &defaults {publicNetworking: true}
+  immutable: {always: ["*"], pointers: {v1beta1: [providerID]}}
+
 - {kind: DOClusterTemplate, group: infrastructure, role: template, immutable: {always: ["*"], pointers: {v1beta1: [controlPlaneDNS]}}}
 
 - kind: DOMachine
   group: infrastructure
   role: other
+  defaults: *defaults
   immutable:
     always: ["*"]
     except: [providerID, additionalTags]

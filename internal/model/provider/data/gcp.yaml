@@ -48,6 +48,18 @@ kinds:
     when: self.?imageType.orValue("") != ""
     note: This row applies if you set or change the field, but not if you remove it.
   - effect: replace
+    fields: [instanceType]
+    when: >-
+      cel.bind(types, [oldSelf, self].map(s, s.?instanceType.orValue(s.?machineType.orValue(""))),
+      types[1] != "" && types[1] != types[0])
+    note: >-
+      This row applies if the pool gets another type; without `instanceType`, it has that of `machineType`. Before
+      v1.14.0, the provider refuses the edit.
+  - effect: replace
+    fields: [nodeSecurity.workloadMetadataMode]
+    when: has(self.?nodeSecurity.workloadMetadataMode)
+    note: This row applies if you set or change the field, but not if you remove it.
+  - effect: replace
     fields: [linuxNodeConfig]
   - effect: none
     fields: [kubernetesLabels, kubernetesTaints]
@@ -55,20 +67,27 @@ kinds:
       GKE [updates the existing nodes](https://cloud.google.com/kubernetes-engine/docs/how-to/update-existing-nodepools)
       instead of replacing them.
   - effect: unknown
-    fields: [additionalLabels, nodeNetwork.tags, nodeLocations]
+    fields: [additionalLabels, nodeNetwork.tags, nodeLocations, architectureTaintBehavior]
     note: The provider sends the edit to GKE, and `check` does not know whether GKE then replaces nodes.
   - effect: none
-    fields: [MachinePool.version, MachinePool.bootstrap, imageType, scaling]
+    fields: [MachinePool.version, MachinePool.bootstrap, imageType, instanceType, nodeSecurity.workloadMetadataMode,
+      scaling, upgradeSettings]
   - effect: none
     fields: [diskSizeGB]
     ignoredUntil: newPool
     note: the GCP provider ignores edits of the field once the node pool exists
   immutable:
-    always: [machineType, instanceType, nodePoolName, diskSizeGb, diskType, localSsdCount, management, maxPodsPerNode,
-      nodeSecurity, nodeNetwork.podRangeName, nodeNetwork.createPodRange, nodeNetwork.podRangeCidrBlock, preemptible, spot]
+    always: [machineType, nodePoolName, diskSizeGb, diskType, localSsdCount, management, maxPodsPerNode, nodeSecurity,
+      nodeNetwork.podRangeName, nodeNetwork.createPodRange, nodeNetwork.podRangeCidrBlock, preemptible, spot,
+      reservationAffinity]
+    except: [nodeSecurity.workloadMetadataMode]
     pointers:
-      v1beta1: [machineType, instanceType, diskSizeGb, diskType, maxPodsPerNode, nodeNetwork.podRangeName,
+      v1beta1: [machineType, reservationAffinity, diskSizeGb, diskType, maxPodsPerNode, nodeNetwork.podRangeName,
         nodeNetwork.podRangeCidrBlock, nodeSecurity.sandboxType, nodeSecurity.serviceAccount.email]
+  mayBeRefused:
+  - field: diskSizeGB
+    when: has(oldObject.spec) && self.?diskSizeGB != oldSelf.?diskSizeGB
+    message: the field is immutable from v1.14.0 of the provider on
   refused:
   - field: scaling
     when: '!self.scaling.enableAutoscaling && ["minCount", "maxCount", "locationPolicy"].exists(key, key in self.scaling)'
@@ -89,7 +108,8 @@ kinds:
   role: hostedControlPlane
   versions: [v1beta1]
   harmless: [binaryAuthorization, clusterNetwork, clusterSecurity, controlPlaneVersion, description, enableIdentityService,
-    endpoint, loggingService, master_authorized_networks_config, monitoringService]
+    endpoint, loggingService, master_authorized_networks_config, monitoringConfig, monitoringService, secretManagerConfig,
+    secretSyncConfig]
   immutable:
     always: [project, location, enableAutopilot, clusterName]
     computed:
@@ -196,9 +216,11 @@ kinds:
 - kind: GCPMachineTemplate
   group: infrastructure
   role: template
+  note: Before v1.13.0, the provider refuses every edit of this kind.
   defaults: &machineDefaults {ipForwarding: Enabled}
   immutable:
     always: ["*"]
+    except: [providerID, additionalLabels, additionalNetworkTags]
     templateMetadata: true
     pointers: &machinePointers
       v1beta1: [subnet, providerID, image, imageFamily, publicIP, rootDeviceType, serviceAccounts, shieldedInstanceConfig,

@@ -13,6 +13,7 @@ kinds:
   versions: [v1beta1, v1beta2]
   note: A version without a suffix counts as having the suffix `+k0s.0`. The provider accepts downgrades.
   moved:
+  - {from: machineTemplate.infrastructureRef, to: machineTemplate.spec.infrastructureRef, overwrites: true}
   - {from: k0sConfigSpec.preStartCommands, to: k0sConfigSpec.preK0sCommands, in: [v1beta1]}
   - {from: k0sConfigSpec.postStartCommands, to: k0sConfigSpec.postK0sCommands, in: [v1beta1]}
   - {from: k0sConfigSpec.customUserDataRef, to: k0sConfigSpec.provisioner.customUserDataRef, in: [v1beta1]}
@@ -37,29 +38,26 @@ kinds:
   sensitive: [args, downloadURL]
   effects:
   - effect: inPlace
-    fields: [version]
+    fields: [version, k0sConfigSpec.downloadURL]
     when: self.updateStrategy == "InPlace"
     note: >-
       This row applies only with `updateStrategy: InPlace`. k0s restarts on each machine, and control plane nodes that
-      are also workers are drained.
+      are also workers are drained. Before v2.3.4, a new `downloadURL` replaces the machines.
   - effect: unknown
-    fields: [k0sConfigSpec.k0s.spec.api, k0sConfigSpec.k0s.spec.storage]
-    when: '!recorded'
+    fields: [k0sConfigSpec.k0s.spec.api, k0sConfigSpec.k0s.spec.storage, k0sConfigSpec.k0s.spec.network.controlPlaneLoadBalancing]
     note: >-
-      The provider replaces the Machines that a release before v1.10.0 created. This row applies unless the base has the
-      control plane's Machines, and each has the annotation `k0s.controlplane.cluster.x-k8s.io/k0s-config`.
+      From v2.3.5 on, the provider replaces the machines. Earlier releases replace only Machines that a release before
+      v1.10.0 created, and the upgrade to v2.3.5 then replaces the others.
     advice: >-
-      check that each Machine of the control plane has the annotation k0s.controlplane.cluster.x-k8s.io/k0s-config, because
-      k0smotron replaces those that lack it
+      plan for a rollout, because k0smotron v2.3.5 and later replace the machines for this edit; with an earlier release,
+      they are replaced at the latest when you upgrade k0smotron
   - effect: none
     fields: [k0sConfigSpec.k0s]
-    note: >-
-      The provider applies the edit to the running cluster, except for the settings of storage and of control plane load
-      balancing.
+    note: The provider applies the edit to the running cluster.
   - effect: replace
     fields: [version, k0sConfigSpec]
   - effect: none
-    fields: [updateStrategy, kubeconfigSecretMetadata]
+    fields: [updateStrategy, kubeconfigSecretMetadata, remediation]
   losesData:
   - field: k0sConfigSpec.args
     when: >-

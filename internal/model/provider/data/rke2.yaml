@@ -58,6 +58,23 @@ kinds:
     field: serverConfig.cni
     when: self.serverConfig.cniMultusEnable && self.serverConfig.?cni.orValue("") == ""
     message: is required with cniMultusEnable
+  # The webhook checks these only if one of the three values changes, so that an existing object can still be edited.
+  mayBeRefused:
+  - field: replicas
+    when: >-
+      int(self.replicas) % 2 == 0 && !has(self.?serverConfig.externalDatastoreSecret) && (!has(oldObject.spec) ||
+      self.?replicas != oldSelf.?replicas || has(oldSelf.?serverConfig.externalDatastoreSecret) ||
+      self.?rolloutStrategy.rollingUpdate.maxSurge != oldSelf.?rolloutStrategy.rollingUpdate.maxSurge)
+    message: from v0.26.0 of the provider on, the number cannot be even with embedded etcd
+  - field: rolloutStrategy.rollingUpdate.maxSurge
+    when: >-
+      cel.bind(surge, self.rolloutStrategy.rollingUpdate.maxSurge,
+      (string(surge).endsWith("%") ? 0 : int(surge)) > 1 ||
+      (string(surge).endsWith("%") || int(surge) == 0) && self.?replicas.orValue(1) < 3) && (!has(oldObject.spec) ||
+      self.?replicas != oldSelf.?replicas ||
+      has(self.?serverConfig.externalDatastoreSecret) != has(oldSelf.?serverConfig.externalDatastoreSecret) ||
+      self.?rolloutStrategy.rollingUpdate.maxSurge != oldSelf.?rolloutStrategy.rollingUpdate.maxSurge)
+    message: from v0.26.0 of the provider on, it must be 1, or 0 with at least three replicas
 
 - kind: RKE2ControlPlaneTemplate
   group: controlplane

@@ -12,18 +12,21 @@ kinds:
 - kind: TalosControlPlane
   group: controlplane
   role: controlPlane
-  versions: [v1alpha3]
-  note: The provider never updates machines in place. It accepts downgrades and skipped minor versions.
+  versions: [v1alpha3, v1beta1]
+  note: >-
+    The provider of Sidero Labs never updates machines in place. It accepts downgrades and skipped minor versions. The
+    fork of sidero-community is not described, so its own fields have an unknown effect.
   moved:
   - {from: infrastructureTemplate, to: machineTemplate.spec.infrastructureRef}
   formats: {version: version, controlPlaneConfig.controlplane.configPatches.*.value: json}
   keepsEmptyLists: [controlPlaneConfig.controlplane]
+  storageVersions: [v1alpha3, v1beta1]
   sensitive: [configPatches, strategicPatches, data]
   effects:
   - effect: replace
     fields: [version, controlPlaneConfig.controlplane]
   - effect: none
-    fields: [controlPlaneConfig.init, rolloutStrategy]
+    fields: [controlPlaneConfig.init, rolloutStrategy, minReadySeconds, machineNamingStrategy]
   strategy: rolloutStrategy.type
   recorded:
   - field: controlPlaneConfig.controlplane
