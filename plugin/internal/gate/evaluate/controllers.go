@@ -73,7 +73,7 @@ func newerControllerNotes(mgmt management.Cluster, pools []verdict.Pool, finding
 	var concerned []*model.Object
 	for _, p := range pools {
 		definition := verdict.DefinitionOf(p.Rollout)
-		if o := mgmt.Latest(definition); o != nil && (!p.StartsNoRollout() || mgmt.Scope.IsAffected(definition)) {
+		if o := mgmt.Latest(definition); o != nil && (!p.StartsNoRollout() || isEditedPool(mgmt, definition)) {
 			concerned = append(concerned, o)
 		}
 	}
@@ -85,6 +85,29 @@ func newerControllerNotes(mgmt management.Cluster, pools []verdict.Pool, finding
 		all = mgmt.Base.With(mgmt.Desired.All()...)
 	}
 	return advisory.NewerControllers(all.All(), func() []string { return advisory.KindsOfPools(concerned, all) }, advisory.Changed(findings))
+}
+
+// isEditedPool reports whether the change edits a pool, or something that the pool depends on.
+func isEditedPool(mgmt management.Cluster, definition model.Reference) bool {
+	if mgmt.Scope.Outcome(definition) != nil {
+		return mgmt.Scope.IsAffected(definition)
+	}
+
+	// Plain manifests have no outcomes.
+	written, stored := mgmt.Written.Find(definition), mgmt.Base.Find(definition)
+	return written != nil && (stored == nil || setsOtherValue(written.Get("spec"), stored.Get("spec")))
+}
+
+// setsOtherValue ignores the fields that only the stored object has, because the cluster adds defaults.
+func setsOtherValue(written, stored model.Value) bool {
+	for key, field := range written.Fields() {
+		if setsOtherValue(field, stored.Get(key)) {
+			return true
+		}
+	}
+	items, storedItems := written.Items(), stored.Items()
+	isSameList := slices.EqualFunc(items, storedItems, func(a, b model.Value) bool { return !setsOtherValue(a, b) })
+	return !isSameList || written.Text() != stored.Text()
 }
 
 // baseIsSnapshotOrDump reports whether the base has pools or clusters that were saved by the snapshot
