@@ -63,6 +63,11 @@ func TestObjectsThatAJobDoesNotReadBlockNoSync(t *testing.T) {
 		"MachineConfig":  "{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, metadata: {name: chrony}, spec: {kernelType: realtime}}\n",
 		"ClusterCurator": "{apiVersion: cluster.open-cluster-management.io/v1beta1, kind: ClusterCurator, metadata: {name: east, namespace: prod}, spec: {desiredCuration: upgrade}}\n",
 		"EC2NodeClass":   "{apiVersion: karpenter.k8s.aws/v1, kind: EC2NodeClass, metadata: {name: general}, spec: {role: nodes}}\n",
+		"ClusterVersion": "{apiVersion: config.openshift.io/v1, kind: ClusterVersion, metadata: {name: version}, spec: {desiredUpdate: {version: 4.21.8}}}\n",
+		"profile":        "{apiVersion: performance.openshift.io/v2, kind: PerformanceProfile, metadata: {name: fast}, spec: {cpu: {isolated: 2-7}}}\n",
+		"Nodegroup":      "{apiVersion: eks.services.k8s.aws/v1alpha1, kind: Nodegroup, metadata: {name: web, namespace: prod}, spec: {version: '1.34'}}\n",
+		"AKS":            "{apiVersion: containerservice.azure.upbound.io/v1beta2, kind: KubernetesCluster, metadata: {name: shop}, spec: {forProvider: {kubernetesVersion: '1.34'}}}\n",
+		"autoscaler":     "{apiVersion: autoscaling.openshift.io/v1beta1, kind: MachineAutoscaler, metadata: {name: web, namespace: prod}, spec: {maxReplicas: 9}}\n",
 		"provider":       "{apiVersion: operator.cluster.x-k8s.io/v1alpha2, kind: InfrastructureProvider, metadata: {name: docker, namespace: prod}, spec: {version: v1.99.0}}\n",
 	} {
 		scene := newHookScene(t, hookPool, manifest)

@@ -227,3 +227,23 @@ func TestAJobPassesAControlPlaneSetThatItCannotRead(t *testing.T) {
 		assert.Zero(t, got.Code, "%s: %v", tool, got)
 	}
 }
+
+// The cluster shows that no NodePool uses the ConfigMap.
+func TestAJobPassesAnUnusedNodeConfiguration(t *testing.T) {
+	const config = "{apiVersion: v1, kind: ConfigMap, metadata: {name: tuning, namespace: prod}, " +
+		"data: {config: '{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, spec: {kernelType: default}}'}}\n"
+	for name, manifests := range map[string][]string{
+		"unchanged": {hookPool, config},
+		"edited":    {hookPool, strings.Replace(config, "default", "realtime", 1)},
+		"pruned":    {hookPool},
+	} {
+		t.Run(name, func(t *testing.T) {
+			scene := newHookScene(t, manifests...)
+			storeUnshipped(t, scene.cluster, config+"---\n"+withInventory("prod_tuning__ConfigMap"), false)
+			for tool, unit := range map[string]string{"flux": "applied", "argocd": "pools"} {
+				got := scene.run(t, tool, unit, "--require-approval")
+				assert.Zero(t, got.Code, "%s: %v", tool, got)
+			}
+		})
+	}
+}
