@@ -128,7 +128,7 @@ func TestAnAutoscalerWithAComputedTarget(t *testing.T) {
 		return fileSet{
 			"scaling/a.yaml": autoscaler + "    name: placeholder\n",
 			"scaling/kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: MachineAutoscaler}\n" +
-				"  patch: '[{op: replace, path: /spec/scaleTargetRef/name, value: " + target + "}]'\n",
+				"  patch: |\n    - {op: replace, path: /spec/scaleTargetRef/name, value: " + target + "}\n",
 		}
 	}
 	inChart := func(target string) fileSet {
@@ -152,8 +152,8 @@ func TestAnAutoscalerWithAComputedTarget(t *testing.T) {
 }
 
 func TestUnreadValuesBesideAnotherManager(t *testing.T) {
-	edited := func(name, values string, isBlocked bool, more fileSet) changeOfFiles {
-		files := joinedFiles(more, fileSet{"nodes/pool.yaml": karpenterPool.manifest, "envs/prod.yaml": values})
+	edited := func(name, values string, isBlocked bool) changeOfFiles {
+		files := fileSet{"nodes/pool.yaml": edit(karpenterPool.manifest, "IMAGE", "default"), "envs/prod.yaml": values}
 		return changeOfFiles{name: name, before: filledIn(files), after: filledIn(files, "IMAGE", "second"), isBlocked: isBlocked}
 	}
 	chartOfNodes := chartWith(karpenterPool.manifest)
@@ -161,12 +161,12 @@ func TestUnreadValuesBesideAnotherManager(t *testing.T) {
 	withChart := joinedFiles(chartOfNodes, fileSet{"nodes/pool.yaml": karpenterPool.manifest, "live/release.yaml": localRelease})
 
 	testChanges(t, []changeOfFiles{
-		edited("an AMI", "class: {ami: IMAGE}\n", true, nil),
-		edited("an AMI in camel case", "customAmiId: IMAGE\n", true, nil),
-		edited("workers in a list", "sites: [{workers: IMAGE}]\n", true, nil),
-		edited("nested node groups", "eks: {eks_managed_node_groups: {a: IMAGE}}\n", true, nil),
-		edited("a release", "releaseImage: IMAGE\n", true, nil),
-		edited("texts of a site", "title: IMAGE\ndynamic: true\nhosts: [a]\n", false, nil),
+		edited("an AMI", "class: {ami: IMAGE}\n", true),
+		edited("an AMI in camel case", "customAmiId: IMAGE\n", true),
+		edited("workers in a list", "sites: [{workers: IMAGE}]\n", true),
+		edited("nested node groups", "eks: {eks_managed_node_groups: {a: IMAGE}}\n", true),
+		edited("a release", "releaseImage: IMAGE\n", true),
+		edited("texts of a site", "title: IMAGE\ndynamic: true\nhosts: [a]\n", false),
 		{
 			name:      "a value of the chart, whatever its name",
 			before:    withFile(withChart, "envs/prod.yaml", "a: 1\nb: 2\n"),
@@ -182,7 +182,7 @@ func TestAReportShowsNoKeyOfAManifestInASecret(t *testing.T) {
 			return besidePool(fileSet{"a.yaml": inSecret(c.manifest + "  users: {hunter2: " + value + "}\n")})
 		}
 		dir := commitAndEdit(t, files("first"), files("second"))
-		for _, format := range []string{"text", "json"} {
+		for _, format := range []string{"table", "json"} {
 			got, err := pool.run(request{dir, []string{"check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", "-o", format}, nil})
 			require.NoError(t, err)
 			assert.Equal(t, 1, got.Code, "%s", got.Stderr)

@@ -238,7 +238,7 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 	if err != nil {
 		return result.inDoubt(unconvertedNote(p, err))
 	}
-	if changed == nil || before.Object == nil {
+	if changed == nil {
 		return result
 	}
 	related := slices.Concat([]*model.Object{t.old, t.new}, t.before.blueprint.classAndTemplates, t.after.blueprint.classAndTemplates)
@@ -250,8 +250,7 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 	causes := lists.FilterMap(t.revertEachEdit(), func(reverted revertedEdit) (Cause, bool) {
 		generated, exists := reverted.state.generatedPool(p.key)
 		withoutEdit, _, _ := differingKubeadmConfigs(generated, after) // A failure loses only this cause.
-		differs := withoutEdit != nil && generated.Object != nil
-		return reverted.cause, exists && differs && len(editedFields(edits.fields, withoutEdit, changed)) > 0
+		return reverted.cause, exists && withoutEdit != nil && len(editedFields(edits.fields, withoutEdit, changed)) > 0
 	})
 	if len(causes) == 0 {
 		causes = t.findCauses(p, Yes)
@@ -260,8 +259,11 @@ func (t *topology) withDroppedFields(result outcome, p *pool, before, after engi
 }
 
 // differingKubeadmConfigs returns the objects with the bootstrap configuration of two generated states of a
-// pool. Both are nil if they are equal.
+// pool. Both are nil if they are equal, or if the first state lacks the pool.
 func differingKubeadmConfigs(before, after engine.Made) (old, changed *model.Object, err error) {
+	if before.Object == nil {
+		return nil, nil, nil
+	}
 	oldConfig, newConfig := kubeadmConfigOf(before), kubeadmConfigOf(after)
 	if reflect.DeepEqual(oldConfig["spec"], newConfig["spec"]) {
 		return nil, nil, nil
