@@ -43,6 +43,11 @@ func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 		return sp.outcomeOfRetired(s)
 	case s.hasExpiry():
 		return sp.outcomeOfExpiringToken(s)
+	case mayHaveUnreadExpiry(s, w):
+		return unreadExpiryOutcome
+	case !s.isInInput() && s.hasHash(w.DeployedHash) && !sp.isRetiredByReconcile(s, w):
+		// Only a newer payload could end this, and an input without Secrets shows no sign of one.
+		return sp.outcomeOfUnmaintainedDeployed(w)
 	case !w.Janitor:
 		return sp.outcomeWithoutJanitor(s, w)
 	}
@@ -68,6 +73,14 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 func (sp secretPredictor) exists(s secretRef, w *possibleWorld) bool {
 	wasInUse := s.hasHash(w.DeployedHash) || s.hasHash(w.CompletedHash)
 	return s.isInInput() || wasInUse && !sp.pool.inputHasAllSecrets()
+}
+
+var unreadExpiryOutcome = secretOutcome{Fate: UnknownFate, because: "the operator may have set this Secret to expire when the unfinished rollout began"}
+
+// mayHaveUnreadExpiry is true of the completed payload's token if the input lacks it, and another payload is deployed.
+func mayHaveUnreadExpiry(s secretRef, w *possibleWorld) bool {
+	isUnreadToken := s.role == TokenSecret && !s.isInInput()
+	return isUnreadToken && s.hasHash(w.CompletedHash) && w.DeployedHash != "" && w.deployedDiffersFromCompleted()
 }
 
 // outcomeIfAbsent handles a Secret that does not exist, and that no reconcile creates.

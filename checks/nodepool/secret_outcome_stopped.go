@@ -8,6 +8,8 @@ func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) sec
 		return sp.outcomeIfAbsentWhileStopped(s, w)
 	case s.hasExpiry():
 		return sp.outcomeOfExpiringToken(s)
+	case mayHaveUnreadExpiry(s, w):
+		return unreadExpiryOutcome
 	case sp.stop.Step.StopsJanitor():
 		return secretOutcome{Fate: Kept, because: "this Secret is neither refreshed nor cleaned up while " + sp.stop.Message}
 	case sp.pool.silentStop.Step.StopsJanitor(): // the janitor fails at a later error, such as a missing trust bundle

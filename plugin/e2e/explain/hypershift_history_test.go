@@ -79,13 +79,24 @@ func (h recordedHistory) report(t *testing.T, s step) poolReport {
 }
 
 func TestHealthyHistoriesRaiseNoAlarm(t *testing.T) {
-	// In these histories, a node fails before any revert.
-	failing := []string{"failure", "failure-same-haproxy", "revert-after-failure"}
+	failing := []string{
+		"failure", "failure-same-haproxy", "revert-after-failure", // A node fails before any revert.
+		"released-drift-in-flight", "released-migration-in-config", // A new machine has no instance for 20 minutes.
+		"released-migration-while-paused", "released-token-deleted-in-drift", // A Secret that machines need is gone.
+	}
 	// These are the only warnings and errors, with the numbers of their steps.
 	rightWarnings := map[string][]string{
 		// The pool is in CompletedDrift, so the token that new machines boot with is not renewed.
-		"dual-migration-in-config": {"7 nodepool/rotation-hazard"},
-		"dual-revert":              {"14 nodepool/rotation-hazard", "15 nodepool/rotation-hazard"},
+		"dual-migration-in-config":   {"7 nodepool/rotation-hazard"},
+		"dual-revert":                {"14 nodepool/rotation-hazard", "15 nodepool/rotation-hazard"},
+		"released-revert-with-drift": {"7 nodepool/rotation-hazard", "8 nodepool/rotation-hazard"},
+		// A new machine template replaces the nodes, and the postponed change stays behind.
+		"released-new-pool-and-drift": {"9 nodepool/template-rolls-old-payload", "10 nodepool/template-rolls-old-payload"},
+		// No object shows the downgrade between its rollout and the next edit.
+		"released-downgrade": {
+			"2 nodepool/downgrade-leftovers", "3 nodepool/downgrade-leftovers", "6 nodepool/downgrade-leftovers",
+			"7 nodepool/downgrade-leftovers", "8 nodepool/downgrade-leftovers", "9 nodepool/downgrade-leftovers",
+		},
 	}
 
 	eachHistory(t, func(t *testing.T, h recordedHistory) {

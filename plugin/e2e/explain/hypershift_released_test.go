@@ -68,6 +68,10 @@ func TestDeletableSecretsOfRecordedHistories(t *testing.T) {
 				continue
 			}
 
+			// The test server lacks most kinds of the providers, such as AWSMachine and KubevirtMachineTemplate.
+			s.Objects = slices.DeleteFunc(slices.Clone(s.Objects), func(i int) bool {
+				return strings.Contains(objects[i].Kind, "Machine") && !strings.HasPrefix(objects[i].Kind, "Machine")
+			})
 			for _, secret := range h.recording.deletable(t, s.moment, secrets) {
 				isMaintained := strings.HasSuffix(secret.Metadata.Name, s.Chosen.Effective)
 				assert.False(t, isMaintained || inUse(objects, s.moment, secret), "step %d: %s is called safe to delete", i, secret.Metadata.Name)

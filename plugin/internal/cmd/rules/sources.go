@@ -24,7 +24,6 @@ var citations = []citation{
 	{"OCPBUGS-77922", hyperShift + "commit/f1b235f0af"},
 	{"OCPBUGS-105865", hyperShift + "pull/9287"},
 	{"CNTRLPLANE-3952", hyperShift + "commit/4020702e01"},
-	{"pull requests 8698", hyperShift + "pull/8698"},
 	{"report 1843", hyperShift + "issues/1843"},
 
 	{"Cluster API proposal 20260706", clusterAPI + "blob/ae7ff047db/docs/proposals/20260706-worker-version-pinning.md"},
