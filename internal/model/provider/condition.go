@@ -27,7 +27,6 @@ import (
 //   - trimmed: whether such an object has lost the fields that the new manifest omits and never set, so that the
 //     update removes all others that it omits.
 //   - poolAnnotations: the new annotations of the MachinePool, if there is one.
-//   - recorded: whether the Machines of a control plane are known, and all have the annotations of Kind.ConfigRecords.
 //
 // cel.bind, all(i, item, ...) and CEL's extensions for strings and sets are available. The functions
 // minor(v) and newer(a, b) take versions. Conditions about controller upgrades
@@ -62,13 +61,12 @@ type variables struct {
 	poolAnnotations        Object
 	name                   string
 	stored, trimmed        bool
-	recorded               bool
 }
 
 func (v variables) byName() Object {
 	return Object{
 		"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "object": v.object, "oldObject": v.oldObject,
-		"poolAnnotations": v.poolAnnotations, "name": v.name, "stored": v.stored, "trimmed": v.trimmed, "recorded": v.recorded,
+		"poolAnnotations": v.poolAnnotations, "name": v.name, "stored": v.stored, "trimmed": v.trimmed,
 	}
 }
 
@@ -123,7 +121,6 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("oldObject", object),
 		cel.Variable("stored", cel.BoolType),
 		cel.Variable("trimmed", cel.BoolType),
-		cel.Variable("recorded", cel.BoolType),
 		cel.Variable("poolAnnotations", object),
 
 		// These describe a pool whose controller is upgraded; see Subject.

@@ -1,6 +1,9 @@
 name: Google Cloud
 sources:
 - repository: kubernetes-sigs/cluster-api-provider-gcp
+  revision: v1.14.0
+  files: [cloud/services/container/nodepools/reconcile.go, exp/webhooks, webhooks]
+- repository: kubernetes-sigs/cluster-api-provider-gcp
   revision: 5e0bb3b2
   files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/api/v1beta1/types.go, exp/webhooks, webhooks]
 since: v1beta1

@@ -1,6 +1,9 @@
 name: k0smotron
 sources:
 - repository: k0sproject/k0smotron
+  revision: v2.3.5
+  files: [internal/controller/controlplane, api/controlplane/v1beta2]
+- repository: k0sproject/k0smotron
   revision: 3897bbe6
   files: [internal/controller/controlplane, internal/controller/bootstrap, api/controlplane/v1beta2]
   compared: [K0sControlPlane, K0smotronControlPlane, K0sWorkerConfigTemplate]

@@ -1,6 +1,9 @@
 name: RKE2
 sources:
 - repository: rancher/cluster-api-provider-rke2
+  revision: v0.27.4
+  files: [controlplane/api/v1beta2]
+- repository: rancher/cluster-api-provider-rke2
   revision: c8a3286
   files: [pkg/rke2/control_plane.go, pkg/rke2/machine_filters.go, pkg/rke2/config.go, controlplane/api/v1beta2]
   compared: [RKE2ConfigTemplate, RKE2ControlPlane, RKE2ControlPlaneTemplate]

@@ -1,6 +1,9 @@
 name: Talos
 sources:
 - repository: siderolabs/cluster-api-control-plane-provider-talos
+  revision: v0.6.0
+  files: [api/v1beta1]
+- repository: siderolabs/cluster-api-control-plane-provider-talos
   revision: 97b33e7
   files: [controllers/controlplane.go, api/v1alpha3/taloscontrolplane_webhook.go]
   comparedEffects: [TalosControlPlane]
