@@ -148,6 +148,8 @@ func TestIncidents(t *testing.T) {
 		"failing topology at rest":          {incident{cluster: topology("ReconcileFailed", "bad patch")}, Settled, topologyNotReconciled.ID, "bad patch"},
 		"failing topology in an upgrade":    {incident{upgrade: true, cluster: topology("ReconcileFailed", "bad patch")}, Blocked, blocked.ID, "bad patch"},
 		"hook named only in the message":    {incident{upgrade: true, cluster: topology("ClusterUpgrading", "* Following hooks are blocking upgrade: BeforeClusterUpgrade")}, Blocked, blocked.ID, "lifecycle hook"},
+		"a newer reason at rest":            {incident{cluster: topology("SomethingNew", "a new phase")}, Settled, topologyNotReconciled.ID, "a new phase"},
+		"a newer reason in an upgrade":      {incident{upgrade: true, cluster: topology("SomethingNew", "a new phase")}, Waiting, topologyNotReconciled.ID, "a new phase"},
 		"another pool upgrades":             {incident{cluster: topology("ClusterUpgrading", "")}, Settled, "", ""},
 		"upgrade on hold":                   {incident{upgrade: true, cluster: topology("MachineDeploymentsUpgradePending", "")}, Waiting, "", "on hold"},
 		"no known cause":                    {incident{deleting: true, machine: cond("Custom", "False", "Odd", "")}, Scaling, "rollout/stalled", "for 3h30m.*Custom is False .Odd."},

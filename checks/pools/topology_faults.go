@@ -27,6 +27,9 @@ func (p *Pool) topologyFaults() []health.Fault {
 	case state == conditions.TopologyHookBlocks && p.isOlderThanTopologyLimit(c):
 		// The hook is not what this pool waits for, so it is reported without affecting the pool's health.
 		fault = health.Fault{Step: health.LifecycleHooks, Advisory: true}
+	case state == conditions.TopologyUnrecognized:
+		// It may be a normal phase, so it is reported without affecting the pool's health.
+		fault = health.Fault{Step: health.ApplyClass, Advisory: true}
 	default:
 		return nil
 	}

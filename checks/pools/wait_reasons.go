@@ -50,7 +50,7 @@ func (p *Pool) conditionWaitReasons() []string {
 	switch c, status := p.topologyCondition(); {
 	case status == conditions.TopologyHookBlocks && !p.isOlderThanTopologyLimit(c):
 		return []string{ForHook}
-	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass:
+	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass, status == conditions.TopologyUnrecognized:
 		return []string{ForTopology}
 	}
 	return nil

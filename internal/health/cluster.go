@@ -79,7 +79,7 @@ func topologyFaults(cluster *model.Object, c Condition) []Fault {
 	switch conditions.ClassifyTopology(c) {
 	case conditions.TopologyFails:
 		return []Fault{{Step: ApplyClass, Object: cluster, Condition: c, Blocks: ByTopology}}
-	case conditions.TopologyAwaitsClass:
+	case conditions.TopologyAwaitsClass, conditions.TopologyUnrecognized:
 		return []Fault{{Step: ApplyClass, Object: cluster, Condition: c, Blocks: ByTopology, Limit: TopologyLimit}}
 	case conditions.TopologyHookBlocks:
 		return []Fault{{Step: LifecycleHooks, Object: cluster, Condition: c, Blocks: ByHook, Limit: TopologyLimit}}

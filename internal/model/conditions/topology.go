@@ -22,6 +22,8 @@ const (
 	TopologyPaused
 	TopologyHookBlocks
 	TopologyFails
+	// TopologyUnrecognized has a reason of a newer release, which may be a wait or a failure.
+	TopologyUnrecognized
 )
 
 var routineTopologyReasons = []string{
@@ -29,8 +31,8 @@ var routineTopologyReasons = []string{
 	"MachineDeploymentsUpgradeDeferred", "MachinePoolsUpgradeDeferred",
 }
 
-// ClassifyTopology reads TopologyReconciled, which may be zero, in both API versions. A reason
-// that is not known counts as a failure.
+// ClassifyTopology reads TopologyReconciled, which may be zero, in both API versions. Cluster API has so far
+// added reasons only for normal phases, so one that is not known is no proof of a failure.
 func ClassifyTopology(c Condition) TopologyState {
 	switch {
 	case c.Type == "", c.True():
@@ -47,6 +49,8 @@ func ClassifyTopology(c Condition) TopologyState {
 		return TopologyAwaitsClass
 	case slices.Contains(routineTopologyReasons, c.Reason):
 		return TopologyWorks
+	case c.Reason == "", IsFailure(c):
+		return TopologyFails
 	}
-	return TopologyFails
+	return TopologyUnrecognized
 }

@@ -10,7 +10,9 @@ func TestClassifyTopology(t *testing.T) {
 	for reason, want := range map[string]TopologyState{
 		"ReconcileFailed":                   TopologyFails,
 		"TopologyReconcileFailed":           TopologyFails,
-		"SomethingNew":                      TopologyFails,
+		"InternalError":                     TopologyFails,
+		"SomethingNewFailed":                TopologyFails,
+		"SomethingNew":                      TopologyUnrecognized,
 		"ClusterClassNotReconciled":         TopologyAwaitsClass,
 		"ControlPlaneUpgradePending":        TopologyUpgradePending,
 		"LifecycleHookBlocking":             TopologyHookBlocks,

@@ -129,6 +129,8 @@ func topologyDelay(cluster *model.Object) Delay {
 		return newDelay(Unseen, cluster, c.Reason, "%s", c.Summary())
 	case conditions.ClassifyTopology(c) == conditions.TopologyFails:
 		return newDelay(Failed, cluster, c.Reason, "%s", conditions.Quote(c))
+	case conditions.ClassifyTopology(c) == conditions.TopologyUnrecognized: // It proves neither success nor failure.
+		return newDelay(Underway, cluster, c.Reason, "%s", conditions.Quote(c))
 	}
 	return Delay{}
 }

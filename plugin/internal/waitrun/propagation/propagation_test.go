@@ -114,6 +114,7 @@ func TestStages(t *testing.T) {
 		"a class whose controller is down":              {[]string{deployment, topology, strings.Replace(external, "observedGeneration: 2", "observedGeneration: 1", 1)}, Unseen, Unseen},
 		"only the Cluster controller has seen the edit": {[]string{deployment, strings.Replace(topology, `"True", observedGeneration: 2`, `"True", observedGeneration: 1`, 1), external}, Unseen, Unseen},
 		"a patch fails":                                 {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: ReconcileFailed`, 1), external}, Failed, Failed},
+		"a reason of a newer release":                   {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: SomethingNew`, 1), external}, Underway, Underway},
 		"another pool is deferred":                      {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: MachineDeploymentsUpgradeDeferred`, 1), external}, Unseen, Arrived},
 		"a HostedCluster":                               {[]string{nodePool, hostedCluster}, Unseen, Arrived},
 		"a control plane upgrade":                       {[]string{nodePool, strings.Replace(hostedCluster, "status: {}", "status: {version: {history: [{state: Partial}, {state: Completed}]}}", 1)}, Underway, Underway},
