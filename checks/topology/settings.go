@@ -98,13 +98,17 @@ func (g Gates) Warnings() []string {
 	})
 }
 
-// state returns whether a gate is on, if that is known. AllAlpha applies to the two topology gates,
-// which are alpha.
+// state returns whether a gate is on, if that is known. PinningGate is alpha. TopologyGate is alpha up to
+// v1.14 and beta from v1.15 on, so only AllAlpha and AllBeta together decide it.
 func (g Gates) state(name string) (on, known bool) {
 	if on, known = g[name]; known {
 		return on, true
 	}
 	on, known = g["AllAlpha"]
+	if name == TopologyGate {
+		beta, betaKnown := g["AllBeta"]
+		return on, known && betaKnown && on == beta
+	}
 	return on, known && name != PreflightGate
 }
 

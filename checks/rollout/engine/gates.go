@@ -14,6 +14,9 @@ var enabledByDefault = map[featuregate.Feature]bool{
 	feature.ClusterTopology: true, feature.MachineTaintPropagation: true, feature.KubeadmBootstrapFormatIgnition: true,
 }
 
+// betaFromV115 are gates that the compiled-in release still has as alpha.
+var betaFromV115 = map[featuregate.Feature]bool{feature.ClusterTopology: true, feature.MachineTaintPropagation: true}
+
 var gatesMutex sync.Mutex
 
 // With calls run under the controllers' feature gates. known holds the gates whose state is known.
@@ -41,6 +44,9 @@ func With(known map[string]bool, run func()) error {
 func isGateEnabled(known map[string]bool, name featuregate.Feature, spec featuregate.FeatureSpec) bool {
 	if on, isSet := known[string(name)]; isSet {
 		return on
+	}
+	if on, isSet := known["AllBeta"]; betaFromV115[name] && (on || !isSet) {
+		return true // AllAlpha does not switch it off in every release.
 	}
 	stage := "AllBeta"
 	if spec.PreRelease == featuregate.Alpha {
