@@ -59,13 +59,20 @@ func TestDeferredFileOnAReleaseThatLacksIt(t *testing.T) {
 
 func TestExpressionThatHoldsForAHealthyMachine(t *testing.T) {
 	for expression, wantError := range map[string]bool{
-		`node.has_condition_since("Ready", "Unknown", "5m") || node.has_condition_since("Ready", "False", "5m")`: false,
-		`node.has_condition("Ready", "True") && node.has_condition("GPUFailed", "True")`:                         false,
-		`!node.has_condition("GPUReady", "True")`:                                                                false,
-		`node.has_condition("Ready", "True", "SomeReason")`:                                                      false,
+		`node.has_condition_since("Ready", "Unknown", "5m") || node.has_condition_since("Ready", "False", "5m")`:   false,
+		`node.has_condition("Ready", "True") && node.has_condition("GPUFailed", "True")`:                           false,
+		`node.has_condition_since("Ready", "True", "30m") && !node.has_condition("GPUReady", "True")`:              false,
+		`node.has_condition_since("Ready", "False", "5m") && !node.has_condition("MaintenanceInProgress", "True")`: false,
+		`node.has_condition_since("example.com/GPUReady", "False", "Lost", "5m")`:                                  false,
+		`node.has_condition_since("5m")`:                    false,
+		`node.has_condition("Ready", "True", "SomeReason")`: false,
 		`not CEL (`: false,
 
 		`true`: true,
+		`!node.has_condition("example.com/GPUReady", "True")`:                            true,
+		`!node.has_condition_since("Ready", "True", "5m")`:                               true,
+		`node.has_condition_since("Ready", "True", "KubeletReady", "5m")`:                true,
+		`!node.has_condition("Ready", "False", "KubeletNotReady")`:                       true,
 		`node.has_condition_since("Ready", "True", "5m")`:                                true,
 		`!machine.has_condition("NodeReady", "False")`:                                   true,
 		`node.has_condition("GPUFailed", "True") || node.has_condition("Ready", "True")`: true,

@@ -3,6 +3,7 @@ package compare
 import (
 	"regexp"
 	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/google/cel-go/cel"
@@ -23,14 +24,65 @@ func expressionTriggers(list model.Value) []RemediationTrigger {
 	return lists.FilterMap(list.Items(), func(item model.Value) (RemediationTrigger, bool) {
 		expression := item.Get("expression")
 		why := "the expression " + strconv.Quote(expression.Text()) + " marks a machine as unhealthy, although it is true for a healthy machine"
-		return RemediationTrigger{expression, why, "make the expression true only if the machine has a fault"}, holdsForHealthyMachine(expression.Text())
+		switch {
+		case holds(expression.Text(), conditionCall.onSettledMachine):
+			return RemediationTrigger{expression, why, "make the expression true only if the machine has a fault"}, true
+		case holds(expression.Text(), conditionCall.onNewNode):
+			advice := "test for the status that shows the fault, with has_condition_since, instead of negating the normal status"
+			return RemediationTrigger{expression, why + " whose Node has just joined", advice}, true
+		}
+		return RemediationTrigger{}, false
 	})
 }
 
-// conditionCall matches the calls that name no reason. Its groups are the type and the status, once for each function.
-var conditionCall = regexp.MustCompile(`\b(?:node|machine)\.has_condition(?:` +
-	`\(\s*["'](\w+)["']\s*,\s*["'](\w+)["']\s*\)|` +
-	`_since\(\s*["'](\w+)["']\s*,\s*["'](\w+)["']\s*,\s*["'][^"']*["']\s*\))`)
+// conditionCall is a call of has_condition or has_condition_since. reason is empty if the call names none.
+type conditionCall struct {
+	conditionType, status, reason string
+	isOnNode, hasDuration         bool
+}
+
+var (
+	// callPattern has groups for the receiver, the suffix of the function's name, and the arguments.
+	callPattern     = regexp.MustCompile(`\b(node|machine)\.has_condition(_since)?\(((?:\s*["'][^"']*["']\s*,?)+)\)`)
+	argumentPattern = regexp.MustCompile(`["']([^"']*)["']`)
+)
+
+// parseConditionCall reads a match of callPattern.
+func parseConditionCall(text string) (_ conditionCall, valid bool) {
+	groups := callPattern.FindStringSubmatch(text)
+	call := conditionCall{isOnNode: groups[1] == "node", hasDuration: groups[2] != ""}
+	arguments := lists.Map(argumentPattern.FindAllStringSubmatch(groups[3], -1), func(match []string) string { return match[1] })
+	if call.hasDuration {
+		arguments = arguments[:len(arguments)-1]
+	}
+	if len(arguments) < 2 {
+		return call, false
+	}
+	call.conditionType, call.status, call.reason = arguments[0], arguments[1], strings.Join(arguments[2:], "")
+	return call, true
+}
+
+// onSettledMachine returns the call's result for a machine that has long been healthy.
+func (c conditionCall) onSettledMachine() (result, known bool) {
+	normal, known := healthyStatus[c.conditionType]
+	if c.status != normal {
+		return false, known
+	}
+	return true, known && (c.reason == "" || c.conditionType == "Ready" && c.reason == "KubeletReady")
+}
+
+// onNewNode returns the call's result for a healthy machine whose Node has just joined. Cluster API evaluates the
+// expressions from then on, before any add-on can have set a condition of its own.
+func (c conditionCall) onNewNode() (result, known bool) {
+	_, isWellKnown := healthyStatus[c.conditionType]
+	switch {
+	case c.isOnNode && (c.hasDuration || !isWellKnown):
+		return false, true
+	case c.hasDuration:
+		return false, false // The Machine is older than its Node.
+	}
+	return c.onSettledMachine()
+}
 
 const (
 	// maxExpressionLength is the most that Cluster API's schema accepts.
@@ -40,20 +92,20 @@ const (
 
 var expressionEnvironment = sync.OnceValues(func() (*cel.Env, error) { return cel.NewEnv() })
 
-// holdsForHealthyMachine replaces the calls about conditions whose normal status is known by their results. Any
-// other call then gives an error, which CEL ignores if the other side of && or || decides.
-func holdsForHealthyMachine(expression string) bool {
+// holds replaces the calls whose results are known, and evaluates the expression. Any other call then gives an
+// error, which CEL ignores if the other side of && or || decides.
+func holds(expression string, resultOf func(conditionCall) (result, known bool)) bool {
 	env, err := expressionEnvironment()
 	if err != nil || len(expression) > maxExpressionLength {
 		return false
 	}
 
-	ast, issues := env.Parse(conditionCall.ReplaceAllStringFunc(expression, func(call string) string {
-		groups := conditionCall.FindStringSubmatch(call)
-		if normal, known := healthyStatus[groups[1]+groups[3]]; known {
-			return strconv.FormatBool(normal == groups[2]+groups[4])
+	ast, issues := env.Parse(callPattern.ReplaceAllStringFunc(expression, func(text string) string {
+		call, valid := parseConditionCall(text)
+		if result, known := resultOf(call); valid && known {
+			return strconv.FormatBool(result)
 		}
-		return call
+		return text
 	}))
 	if issues.Err() != nil {
 		return false
