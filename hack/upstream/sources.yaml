@@ -128,7 +128,7 @@ sources:
     internal/webhooks/vspheremachinetemplate.go: [ValidateUpdate]
 
 - repository: linode/cluster-api-provider-linode
-  revision: "9d6f3961"
+  revision: "945f9677"
   crds: [config/crd/bases]
 
 - repository: metal3-io/cluster-api-provider-metal3

@@ -87,7 +87,7 @@ var updateRules = map[string][]string{
 	},
 	"LinodeMachine v1alpha2":          {"refused type: <a|b>", "accepted tags: [<a|b>]"},
 	"LinodeCluster v1alpha2":          {"refused network: {<|enableVPCBackends: true>}", "accepted <|network: {enableVPCBackends: true}>"},
-	"LinodeVPC v1alpha2":              {"refused region: <a|b>"},
+	"LinodeVPC v1alpha2":              {"refused region: <a|b>", "refused <|vpcType: rdma>", "accepted <|vpcType: regular>"},
 	"LinodePlacementGroup v1alpha2":   {"refused <|placementGroupPolicy: flexible>", "accepted <|placementGroupPolicy: strict>"},
 	"LinodeObjectStorageKey v1alpha2": {"refused <|generatedSecret: {name: a}>", "accepted <|generatedSecret: {name: own-obj-key, namespace: shop}>"},
 

@@ -1,7 +1,7 @@
 name: Linode
 sources:
 - repository: linode/cluster-api-provider-linode
-  revision: 9d6f3961
+  revision: 945f9677
   files: [config/crd, internal/webhook/v1alpha2, internal/controller/linodemachinetemplate_controller.go]
 since: v1alpha2
 fixedImages:
@@ -11,8 +11,8 @@ kinds:
   group: infrastructure
   role: template
   note: >-
-    The provider accepts edits of the fields that are not listed below. Its controller copies `tags` and `firewallID`
-    to existing machines.
+    The provider accepts edits of the fields that are not listed below. Its controller copies `tags`, `firewallID` and
+    `placementGroupID` to existing machines.
   defaults: {interfaceGeneration: legacy_config}
   immutable: &machine
     whileSet: [backupID, backupsEnabled, diskEncryption, firewallRef, group, image, interfaces, ipv6Options, linodeInterfaces,
@@ -65,7 +65,12 @@ kinds:
   defaults: *defaults
   immutable: *immutable
 
-- {kind: LinodeVPC, group: infrastructure, role: other, immutable: {whileSet: [region], pointers: *everyField}}
+- kind: LinodeVPC
+  group: infrastructure
+  role: other
+  defaults: {vpcType: regular}
+  immutable: {whileSet: [region, vpcType], pointers: *everyField}
+
 - {kind: LinodeObjectStorageBucket, group: infrastructure, role: other, immutable: {whileSet: [region], pointers: *everyField}}
 
 - kind: LinodePlacementGroup
