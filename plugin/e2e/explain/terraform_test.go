@@ -128,6 +128,55 @@ func TestWaitFollowsTerraformApplies(t *testing.T) {
 	}
 }
 
+func TestWaitForAnEditOfTerraformCluster(t *testing.T) {
+	const cluster = `
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+kind: TerraformCluster
+metadata: {name: shop, namespace: shop}
+spec:
+  identityRef: {kind: Secret, name: cloud}
+  source: {image: registry.example/modules/cluster:v1}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: shop, namespace: shop}
+spec:
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: TerraformCluster, name: shop}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachinePool
+metadata: {name: workers, namespace: shop}
+spec:
+  clusterName: shop
+  template:
+    spec:
+      clusterName: shop
+      bootstrap: {dataSecretName: workers-bootstrap}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: TerraformMachinePool, name: workers}
+`
+	dir := t.TempDir()
+	file := filepath.Join(dir, "cluster.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(cluster, "cluster:v1", "cluster:v0", 1)+terraformPoolManifest), 0o600))
+	fixture.CommitOnMain(t, dir)
+	require.NoError(t, os.WriteFile(file, []byte(cluster+terraformPoolManifest), 0o600))
+
+	settled := recordedTerraformObjects(t, "captf-pending-edit-guard")
+	for _, test := range []struct {
+		name, objects, wantText string
+		wantCode                int
+	}{
+		{"it is applied", settled, "Healthy", program.ExitOK},
+		{"its apply runs", withClusterCondition(t, settled, "InputsApplied", "InputsApplied", "ApplyRunning"), "a Job is applying its module", waitTimedOut},
+		{"its apply has failed", withClusterCondition(t, settled, "ApplyJobSucceeded", "ApplySucceeded", "ApplyFailed"), "ApplyFailed", program.ExitFindings},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			got := program.RunLive(t, terraformKubeconfig(t, test.objects), "wait", "-f", dir, "--base-ref", "HEAD", "--timeout", "1ms")
+			assert.Equal(t, test.wantCode, got.Code, got.Stdout+got.Stderr)
+			assert.Contains(t, got.Stdout+got.Stderr, test.wantText)
+		})
+	}
+}
+
 // A preflight makes the same comparison as --base live. The apply may be that of a new join token.
 func TestLiveGateDuringTerraformApply(t *testing.T) {
 	edited := strings.Replace(variablesManifest, "small", "large", 1)
