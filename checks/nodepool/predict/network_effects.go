@@ -86,6 +86,12 @@ func (p *pool) hasOlderOperator() bool {
 	return p.operator().Value == nodepool.GenerationA || p.operatorIsOlderThan(nodepool.FirstReleaseWithRolloutHash)
 }
 
+// staysOnOlderRelease reports whether the operator's own release is of generation A before and after the change.
+// That outweighs the pool's annotations, which a downgrade leaves behind.
+func (p *pool) staysOnOlderRelease() bool {
+	return p.operatorIsOlderThan(nodepool.FirstReleaseWithRolloutHash) && !p.installsOperatorWithRolloutHash()
+}
+
 // installsOperatorWithRolloutHash reports whether the manifests bring a new release that may be of generation C.
 func (p *pool) installsOperatorWithRolloutHash() bool {
 	wanted := install.ReleaseOf(install.HyperShift, p.snapshots.manifests).Version
@@ -107,8 +113,7 @@ func (p *pool) kubeVirtNetworkEffects() []effect {
 	had, has := getsNetworkConfig(p.before, oldCluster), getsNetworkConfig(p.after, newCluster)
 	editsPool := lacksDefaultNetwork(p.before) != lacksDefaultNetwork(p.after)
 	editsCluster := !equalValues(oldCluster.Follow("spec.networking"), newCluster.Follow("spec.networking"))
-	staysOnOlderTag := p.operatorIsOlderThan(nodepool.FirstReleaseWithRolloutHash) && !p.installsOperatorWithRolloutHash()
-	if !editsPool && !editsCluster || had == has && had != nodepool.Unknown || staysOnOlderTag {
+	if !editsPool && !editsCluster || had == has && had != nodepool.Unknown || p.staysOnOlderRelease() {
 		return nil
 	}
 

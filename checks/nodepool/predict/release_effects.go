@@ -47,7 +47,7 @@ func (p *pool) mayChangeHAProxy() bool {
 	if tagOrDigest(releaseImage(p.before)) == tagOrDigest(releaseImage(p.after)) {
 		return false
 	}
-	if p.operator().PostponesOwnChanges() {
+	if p.operator().PostponesOwnChanges() && !p.staysOnOlderRelease() {
 		return false
 	}
 
@@ -80,7 +80,7 @@ func (p *pool) operatorImageEffects() []effect {
 func (p *pool) operatorImageEffect(what wording.Reason, edits editList) effect {
 	op := p.operator()
 	switch {
-	case op.Value == nodepool.GenerationA:
+	case op.Value == nodepool.GenerationA, p.staysOnOlderRelease():
 		return effect{rolls: nodepool.Yes, kind: operatorImageEdit, edits: edits, reason: operatorRollsOnPayload.With(what)}
 	case op.PostponesOwnChanges():
 		return effect{rolls: nodepool.No, kind: operatorImageEdit, reason: wording.Unstored(what.String() + "; this version of the HyperShift operator waits for the next rollout to update the nodes")}
