@@ -90,14 +90,16 @@ func Assess(in Input) Assessment {
 // advisoriesWithoutVisiblePools returns the advisories that must fail the gate although no pool matches them.
 // A hosted service, for example, has its operator in git, but none of its customers' NodePools. A changed
 // setting with an advisory then always counts. A new release counts only if the user can avoid the problem:
-// a later release fixes it, and no distribution dictates the version.
+// a later release fixes it, and no distribution dictates the version. A downgrade of HyperShift to generation A
+// counts too, because it can roll the pools of every platform.
 func (u *upgrade) advisoriesWithoutVisiblePools(inputHasPools bool) []*provider.Advisory {
 	var out []*provider.Advisory
 	for _, a := range u.advisories {
 		isAvoidableRelease := len(a.Fixed) > 0 && !u.isBundled
 		settingWithoutPools := a.Setting != "" && len(u.pools) == 0
 		releaseWithoutPools := isAvoidableRelease && !inputHasPools
-		if settingWithoutPools || releaseWithoutPools {
+		isAboutDowngrade := len(a.To) > 0 && !a.AlsoOnDowngrade && u.dropsRolloutHash()
+		if settingWithoutPools || releaseWithoutPools || isAboutDowngrade && len(u.pools) == 0 {
 			out = append(out, a)
 		}
 	}

@@ -2,6 +2,7 @@ package advisory
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -24,6 +25,12 @@ func (u *upgrade) generationAfter(p *pool) nodepool.Generation {
 		return u.generationBefore(p)
 	}
 	return nodepool.GenerationOfRelease(u.To)
+}
+
+// dropsRolloutHash reports whether the change takes the HyperShift operator from a release of generation C to one of A.
+func (c Change) dropsRolloutHash() bool {
+	return c.Controller.Name == install.HyperShift &&
+		nodepool.GenerationOfRelease(c.From) == nodepool.GenerationC && nodepool.GenerationOfRelease(c.To) == nodepool.GenerationA
 }
 
 // mayFindLeftoverBaseline reports whether the new operator may read a baseline that the running one does not keep
