@@ -41,4 +41,5 @@ func (p *Pool) MayLoseWaitingEdit() bool {
 
 // LostEditWarning says what MayLoseWaitingEdit means for the user.
 const LostEditWarning = "When the pool continues, the upgraded operator takes its present configuration as rolled out. " +
-	"If an edit of the configuration is waiting, it reaches the nodes only with your next edit or release."
+	"If an edit of the configuration is waiting, it reaches the nodes only with your next edit or release. " +
+	"To roll it out instead, take it back before the pool continues, and make it again afterwards."

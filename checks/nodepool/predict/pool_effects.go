@@ -52,7 +52,7 @@ func (p *pool) effects() []effect {
 		p.kubeVirtNetworkEffects(),
 		p.defaultEndpointEffects(),
 	))
-	return append(edits, p.acceptedRefusalEffects()...)
+	return append(p.withLostEdits(edits), p.acceptedRefusalEffects()...)
 }
 
 // isRejected reports whether the API server is taken to reject the pool's manifest.

@@ -237,6 +237,11 @@ var (
 		Key:  "%s, and whether its configuration is still the deployed one is not known",
 		Text: "%s, and the base does not show whether the nodes already have the pool's configuration",
 	}
+	mayBeTakenAsRolledOut = wording.New(
+		"; the upgraded operator may take it as rolled out",
+		"; the edit may be lost, because the upgraded HyperShift operator takes the configuration that it finds when the pool continues as rolled out: "+
+			"first let the pool continue, and make the edit once the NodePool has the annotation nodePoolCurrentRolloutConfig",
+	)
 	mayOnlyRestore = wording.New(
 		"; nothing rolls if the result is what the operator last applied",
 		"; nothing rolls if this edit only restores what the HyperShift operator last applied",

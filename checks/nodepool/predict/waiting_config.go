@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // WaitingConfig says for each NodePool of the base whether a pause or an error holds back an edit of its nodes'
@@ -33,10 +34,8 @@ func (p *pool) hasWaitingConfig() nodepool.Answer {
 		return slices.ContainsFunc(effects, func(e effect) bool { return e.kind == kind && e.rolls == rolls })
 	}
 	switch {
-	case hasEffect(releaseEdit, nodepool.Yes):
+	case p.rollsOutRelease(effects):
 		return nodepool.No
-	case p.baseHasStatus() && p.failingStepInBase().ReportsUpdates() && p.explainedBase().Gates.Version == nodepool.Yes:
-		return nodepool.No // The base already waits for a new release.
 	case hasEffect(ordinaryEdit, nodepool.Yes):
 		return nodepool.Yes
 	case hasEffect(ordinaryEdit, nodepool.Unknown):
@@ -47,4 +46,27 @@ func (p *pool) hasWaitingConfig() nodepool.Answer {
 		return nodepool.Unknown
 	}
 	return p.payloadPending()
+}
+
+// rollsOutRelease reports whether the change brings a new release, or the base already waits for one.
+func (p *pool) rollsOutRelease(effects []effect) bool {
+	if slices.ContainsFunc(effects, func(e effect) bool { return e.kind == releaseEdit && e.rolls == nodepool.Yes }) {
+		return true
+	}
+	return p.baseHasStatus() && p.failingStepInBase().ReportsUpdates() && p.explainedBase().Gates.Version == nodepool.Yes
+}
+
+// withLostEdits covers a pool that has been paused or blocked since the upgrade to generation C. The operator takes
+// the configuration of its first complete reconcile as rolled out, so an edit rolls only if it is applied after that.
+func (p *pool) withLostEdits(effects []effect) []effect {
+	editsConfig := func(e effect) bool { return e.kind == ordinaryEdit && e.rolls == nodepool.Yes }
+	if !slices.ContainsFunc(effects, editsConfig) || !p.baseHasStatus() || !p.explainedBase().MayLoseWaitingEdit() || p.rollsOutRelease(effects) {
+		return effects
+	}
+	return lists.Map(effects, func(e effect) effect {
+		if editsConfig(e) {
+			return e.withAnswer(nodepool.Unknown, mayBeTakenAsRolledOut)
+		}
+		return e
+	})
 }
