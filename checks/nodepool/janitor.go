@@ -22,10 +22,19 @@ func JanitorWorks(p *Pool) Answer {
 
 var releasePattern = regexp.MustCompile(`^(\d+)\.(\d+)\.(\d+)(-)?`)
 
-// janitorWorksOnAWS compares the HostedCluster's version with 4.16.0; a pre-release
-// of 4.16.0 counts as lower.
+// janitorWorksOnAWS goes by the HostedCluster's version. If that is unknown, the release that the pool's nodes run
+// is a lower bound.
 func janitorWorksOnAWS(p *Pool) Answer {
-	m := releasePattern.FindStringSubmatch(ClusterRelease(p))
+	works := isAtLeast416(ClusterRelease(p))
+	if works == Unknown && isAtLeast416(p.Versions.Completed.Value) == Yes {
+		return Yes
+	}
+	return works
+}
+
+// isAtLeast416 compares a release with 4.16.0; a pre-release of 4.16.0 counts as lower.
+func isAtLeast416(release string) Answer {
+	m := releasePattern.FindStringSubmatch(release)
 	if m == nil {
 		return Unknown
 	}

@@ -92,6 +92,11 @@ status: {version: {history: [{state: Completed, version: `+version+`}]}}
 		assert.Equal(t, want, JanitorWorks(p), version)
 	}
 	assert.Equal(t, Unknown, JanitorWorks(&Pool{ClusterPlatform: "AWS"}), "without the cluster")
+	for version, want := range map[string]Answer{"4.15.9": Unknown, "4.16.0": Yes} {
+		p := &Pool{ClusterPlatform: "AWS"}
+		p.Versions.Completed = knownFact(version, "status.version")
+		assert.Equal(t, want, JanitorWorks(p), "without the cluster, and with nodes of "+version)
+	}
 	assert.Equal(t, No, JanitorWorks(&Pool{ClusterPlatform: "KubeVirt"}))
 	assert.Equal(t, Yes, JanitorWorks(&Pool{ClusterPlatform: "Azure"}))
 }
