@@ -30,6 +30,9 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		f.Message = "the HyperShift operator keeps and renews the Secrets that new machines boot with. " + ordinary.TwoNames
 		f.Fix = &model.Fix{Description: "you do not need to do anything, and no further input tells the two states apart"}
 	}
+	if p.Object.Rendered() {
+		f.Fix = &model.Fix{Description: "to see what an edit does to the Secrets, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP"}
+	}
 	out.Report(f)
 }}
 
