@@ -56,6 +56,9 @@ func (s *Settings) Permissions() []suppress.Ignore {
 	return lists.Filter(s.Ignore, suppress.Ignore.IsPermission)
 }
 
+// PermissionFlag begins the argument that gives a preflight Job a permission.
+const PermissionFlag = "--ignore="
+
 // FormatPermission returns the JSON for the Job's flag --ignore. Equal permissions give equal text.
 func FormatPermission(e suppress.Ignore) string {
 	e.Actions = lists.SortedUnique(e.Actions)

@@ -25,7 +25,7 @@ import (
 func (c *Comparison) pairDefinitions() {
 	users := sync.OnceValue(func() *userIndex { return indexUsers(c.Entries) })
 	for _, e := range c.Entries {
-		if len(e.RenderedInHead) > 1 || len(e.RenderedInBase) > 1 || e.isNodeConfig() && e.changesPlace(c.lasting) {
+		if len(e.RenderedInHead) > 1 || len(e.RenderedInBase) > 1 || e.changesPlace(c.lasting) && e.isNodeConfig() {
 			p := &definitionPairer{entry: e, users: users, lasting: c.lasting, isPaired: map[definitionPair]bool{}, contents: map[*model.Object]string{}}
 			p.pairAll()
 		}
@@ -54,10 +54,11 @@ func (p *definitionPairer) pairAll() {
 	switch {
 	case len(e.RenderedInHead) == 0 || len(e.RenderedInBase) == 0:
 		p.pairWithNothing()
+	case len(p.removed)+len(p.added) == 0:
 	case e.isNodeConfig():
 		p.pairMoves()
 		p.pairWithNothing()
-	case len(p.removed)+len(p.added) > 0:
+	default:
 		p.pairByUsers()
 	}
 	first := p.moveFirstPairToFront()

@@ -34,6 +34,9 @@ func (c *Comparison) collectEntries() {
 	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
 	var unmatched []DeliveredObject
 	for object := range objectsOf(c.Base) {
+		if wasNeverApplied(object) {
+			continue
+		}
 		if e := index.byKey[object.key()]; e != nil && !object.Unit.Undelivered {
 			e.RenderedInBase = append(e.RenderedInBase, object)
 		} else {
@@ -93,7 +96,7 @@ func (index *entryIndex) addMovedOrRemoved(base DeliveredObject, lasting lasting
 		if !isNew || !isSuccessor(e.RenderedInHead[0], base) {
 			return false
 		}
-		return !e.isNodeConfig() || lacksPlace(base) || lasting.isMove(base, e.RenderedInHead[0])
+		return lacksPlace(base) || lasting.isMove(base, e.RenderedInHead[0]) || !e.isNodeConfig()
 	})
 	// Many clusters have a Namespace of one name, so another folder's new one does not show that this cluster keeps it.
 	from := base.Unit.Target

@@ -1,6 +1,8 @@
 package target
 
 import (
+	"maps"
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -21,7 +23,7 @@ import (
 // isNodeConfig reports whether the entry is for such an object, and its base consists of manifests. A cluster or a
 // dump does not show where an object was defined.
 func (e *Entry) isNodeConfig() bool {
-	acts := slices.ContainsFunc(e.RenderedInHead, actsOnExistingNodes) || slices.ContainsFunc(e.RenderedInBase, actsOnExistingNodes)
+	acts := slices.ContainsFunc(e.RenderedInHead, configuresExistingNodes) || slices.ContainsFunc(e.RenderedInBase, configuresExistingNodes)
 	return acts && !slices.ContainsFunc(e.RenderedInBase, lacksPlace)
 }
 
@@ -30,44 +32,71 @@ func (e *Entry) changesPlace(lasting lastingFolders) bool {
 	return len(e.RenderedInBase) == 1 && len(e.RenderedInHead) == 1 && !lasting.isMove(e.RenderedInBase[0], e.RenderedInHead[0])
 }
 
-func actsOnExistingNodes(o DeliveredObject) bool { return kinds.ActsOnExistingNodes(o.Object.Object) }
+// configuresExistingNodes is also true for a Policy or the like around another manager's objects. The gate then judges
+// those as new or removed.
+func configuresExistingNodes(o DeliveredObject) bool {
+	object := o.Object.Object
+	return kinds.ActsOnExistingNodes(object) || o.Unit.Kinds().EmbedsOther(object) && !kinds.MachineRelated(object)
+}
 
 func lacksPlace(o DeliveredObject) bool { return o.Unit.FromCluster || o.Unit.Graph() == nil }
 
-// lastingFolders has the folders whose plain manifests or kustomizations are in both revisions.
+// wasNeverApplied is true for a node configuration of the base whose Application or Kustomization the change only
+// begins to list. Somebody may have applied that by hand, but the careful guess is that nobody has.
+func wasNeverApplied(base DeliveredObject) bool {
+	for u := base.Unit; u != nil; u = u.ParentUnit {
+		if u.Undelivered {
+			return configuresExistingNodes(base)
+		}
+	}
+	return false
+}
+
+// lastingFolders has the folders that have manifests in both revisions, at any depth.
 type lastingFolders map[string]bool
 
 func (c *Comparison) findLastingFolders() lastingFolders {
-	foldersOf := func(units []*Unit) []string {
-		return lists.FilterMap(units, func(u *Unit) (string, bool) {
-			return u.ManagementClusterPath, !u.Undelivered && !u.IsControllerManaged()
-		})
+	foldersOf := func(units []*Unit) map[string]bool {
+		folders := map[string]bool{}
+		for _, u := range DeliveredUnits(units) {
+			for folder := u.ManagementClusterPath; !folders[folder]; folder = path.Dir(folder) {
+				folders[folder] = true
+			}
+		}
+		return folders
 	}
-	inBase := lists.Set(foldersOf(c.Base))
-	return lists.Set(lists.Filter(foldersOf(c.Head), func(folder string) bool { return inBase[folder] }))
+	lasting, inBase := foldersOf(c.Head), foldersOf(c.Base)
+	maps.DeleteFunc(lasting, func(folder string, _ bool) bool { return !inBase[folder] })
+	return lasting
+}
+
+// areApart reports whether two folders lie in separate folders that both last, as clusters/dev/nodes and
+// clusters/prod/nodes do.
+func (lasting lastingFolders) areApart(a, b string) bool {
+	if revision.Within(a, b) || revision.Within(b, a) {
+		return false
+	}
+	branchOf := func(folder, other string) string {
+		for parent := path.Dir(folder); parent != folder && !revision.Within(other, parent); parent = path.Dir(folder) {
+			folder = parent
+		}
+		return folder
+	}
+	return lasting[branchOf(a, b)] && lasting[branchOf(b, a)]
 }
 
 // isMove reports whether two definitions of a node configuration are for the same cluster.
 func (lasting lastingFolders) isMove(base, head DeliveredObject) bool {
+	from, to := base.Unit, head.Unit
 	switch {
-	case base.Unit.Undelivered:
-		return false
 	case hasController(base) && hasController(head):
-		return isMoveBetweenControllers(base.Unit, head.Unit)
+		return isMoveBetweenControllers(from, to) && !lasting.areApart(from.Target.Folder, to.Target.Folder)
 	case hasController(base) || hasController(head):
-		return base.Unit.OtherSide == nil && head.Unit.OtherSide == nil
-	}
-
-	from, to := folderOf(base), folderOf(head)
-	switch {
-	case from == to:
+		return from.OtherSide == nil && to.OtherSide == nil
+	case folderOf(base) == folderOf(head):
 		return true
-	case revision.Within(from, to) || revision.Within(to, from):
-		return !isLastingOverlay(base.Unit) || !isLastingOverlay(head.Unit)
-	case lasting[from] && lasting[to]:
-		return false
 	}
-	return !isLastingOverlay(base.Unit) && !isLastingOverlay(head.Unit)
+	return !isLastingOverlay(from) && !isLastingOverlay(to) && !lasting.areApart(folderOf(base), folderOf(head))
 }
 
 // isMoveBetweenControllers accepts a Kustomization or Application that is renamed, split or merged.

@@ -69,6 +69,7 @@ func TestANodeConfigurationIsNewWhereItWasMissing(t *testing.T) {
 	for kind, config := range map[string]string{
 		"MachineConfig":          machineConfig.manifest,
 		"ControlPlaneMachineSet": "apiVersion: machine.openshift.io/v1\nkind: ControlPlaneMachineSet\nmetadata: {name: cluster}\nspec: {state: Active}\n",
+		"in a Policy":            inPolicy(machineConfig.manifest),
 		"PerformanceProfile":     "apiVersion: performance.openshift.io/v2\nkind: PerformanceProfile\nmetadata: {name: fast}\nspec: {cpu: {isolated: 2-7}}\n",
 	} {
 		has := func(folder string) fileSet { return overlayWith(folder, config, "config.yaml") }
@@ -77,6 +78,7 @@ func TestANodeConfigurationIsNewWhereItWasMissing(t *testing.T) {
 		shared := fileSet{"shared/kustomization.yaml": "resources: [config.yaml]\n", "shared/config.yaml": config}
 		plain := fileSet{"dev/namespace.yaml": edit(workload, "web", "dev"), "prod/pool.yaml": karpenterPool.manifest, "dev/pool.yaml": karpenterPool.manifest}
 		apps := joinedFiles(applicationOf("dev", "sites/dev"), applicationOf("prod", "sites/prod"))
+		root := fileSet{"root.yaml": applicationOf("root", "apps")["apps/root.yaml"]}
 
 		t.Run(kind, func(t *testing.T) {
 			testChanges(t, []changeOfFiles{
@@ -104,6 +106,14 @@ func TestANodeConfigurationIsNewWhereItWasMissing(t *testing.T) {
 					isBlocked: true,
 				},
 				{name: "its plain file moves to another site", before: withFile(plain, "dev/a.yaml", config), after: withFile(plain, "prod/a.yaml", config), isBlocked: true},
+				{name: "its folder moves to another site", before: withFile(plain, "dev/nodes/a.yaml", config), after: withFile(plain, "prod/nodes/a.yaml", config), isBlocked: true},
+				{name: "its overlay drops it into a subfolder", before: has("sites/prod"), after: withFile(lacks("sites/prod"), "sites/prod/old/config.yaml", config), isBlocked: true},
+				{
+					name:      "its Application is listed",
+					before:    joinedFiles(apps, has("sites/dev"), lacks("sites/prod"), root, fileSet{"apps/kustomization.yaml": "resources: [prod.yaml]\n"}),
+					after:     joinedFiles(apps, has("sites/dev"), lacks("sites/prod"), root, fileSet{"apps/kustomization.yaml": "resources: [prod.yaml, dev.yaml]\n"}),
+					isBlocked: true,
+				},
 
 				{name: "its file moves within the overlay", before: has("sites/prod"), after: overlayWith("sites/prod", config, "nodes/a.yaml")},
 				{name: "its plain file moves into a subfolder", before: withFile(plain, "prod/a.yaml", config), after: withFile(plain, "prod/nodes/a.yaml", config)},
@@ -115,6 +125,31 @@ func TestANodeConfigurationIsNewWhereItWasMissing(t *testing.T) {
 					after:  joinedFiles(applicationOf("prod", "sites/prod"), has("sites/prod")),
 				},
 			})
+		})
+	}
+}
+
+func TestTheApprovalOfANodeConfigurationCoversNoFurtherCluster(t *testing.T) {
+	const version = "apiVersion: config.openshift.io/v1\nkind: ClusterVersion\nmetadata: {name: version}\nspec: {desiredUpdate: {version: 4.21.8}}\n"
+	for name, c := range map[string]struct{ before, after func(folder string) fileSet }{
+		"a new MachineConfig": {
+			before: func(folder string) fileSet { return overlayWith(folder, "") },
+			after:  func(folder string) fileSet { return overlayWith(folder, machineConfig.manifest, "a.yaml") },
+		},
+		"an upgrade": {
+			before: func(folder string) fileSet { return overlayWith(folder, version, "a.yaml") },
+			after:  func(folder string) fileSet { return overlayWith(folder, edit(version, "21.8", "21.9"), "a.yaml") },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := commitAndEdit(t, joinedFiles(c.before("stage"), c.before("prod")), joinedFiles(c.after("stage"), c.before("prod")))
+			approved, err := pool.run(request{dir, []string{"approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed"}, nil})
+			require.NoError(t, err)
+			require.Empty(t, runGate(t, dir, "--require-approval").errors(), "%s%s", approved.Stdout, approved.Stderr)
+
+			overwrite(t, dir, c.after("prod"))
+			assert.NotEmpty(t, runGate(t, dir, "--require-approval").errors())
 		})
 	}
 }

@@ -1,14 +1,19 @@
 package checkrun
 
 import (
+	"bytes"
 	"reflect"
 	"slices"
 	"strings"
+
+	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
@@ -18,15 +23,16 @@ func (p Policy) permissionsLeftInJobs(change *pipeline.Change) (findings []model
 	if p.baseTrust == nil {
 		return nil
 	}
-	current := p.editedSettings().Permissions()
-	for _, old := range p.base.Permissions() {
-		if slices.ContainsFunc(current, func(e suppress.Ignore) bool { return grantsAllOf(e, old) }) {
-			continue
-		}
-		argument := config.FormatPermission(old)
-		for _, at := range change.FindInHead(argument, strings.ReplaceAll(argument, "'", "''")) { // The second is in YAML's quotes.
-			f := gate.Weakened().Finding("the change revokes or narrows the permission " + old.Path + ", but this preflight Job still has it")
-			f.Severity, f.Subject, f.Position = model.Error, "ignore", at
+	isRevoked := func(e suppress.Ignore) bool {
+		return anyGrants(p.base.Permissions(), e) && !anyGrants(p.editedSettings().Permissions(), e)
+	}
+	if !slices.ContainsFunc(p.base.Permissions(), isRevoked) {
+		return nil
+	}
+	for _, copied := range lists.FlatMap(change.HeadManifestsWith(config.PermissionFlag+"{"), permissionsInArguments) {
+		if isRevoked(copied) {
+			f := gate.Weakened().Finding("the change revokes or narrows a permission in the setting ignore, but this preflight Job still has it")
+			f.Severity, f.Subject, f.Position = model.Error, "ignore", copied.Position
 			f.Fix = model.NewFix(model.Remedy{Text: "repeat your preflight init command with --overwrite, and commit the result"})
 			findings = append(findings, *f)
 		}
@@ -34,8 +40,33 @@ func (p Policy) permissionsLeftInJobs(change *pipeline.Change) (findings []model
 	return findings
 }
 
-func grantsAllOf(e, old suppress.Ignore) bool {
-	lacksAction := slices.ContainsFunc(old.Actions, func(action model.Action) bool { return !slices.Contains(e.Actions, action) })
-	lastsAsLong := e.Until == "" || old.Until != "" && e.Until >= old.Until
-	return !lacksAction && lastsAsLong && e.Rule == old.Rule && e.Subject == old.Subject && e.File == old.File && reflect.DeepEqual(e.Object, old.Object)
+// permissionsInArguments reads the Job's flags. A file that is no YAML, or a flag that is no permission, starts no Job.
+func permissionsInArguments(file render.File) (found []suppress.Ignore) {
+	var visit func(*yaml.Node)
+	visit = func(node *yaml.Node) {
+		if text, isFlag := strings.CutPrefix(node.Value, config.PermissionFlag); isFlag {
+			if permission, err := config.ParsePermission(text); err == nil {
+				permission.Position = model.Position{File: file.Name, Line: node.Line, Column: node.Column}
+				found = append(found, permission)
+			}
+		}
+		for _, child := range node.Content {
+			visit(child)
+		}
+	}
+	decoder := yaml.NewDecoder(bytes.NewReader(file.Text))
+	for document := new(yaml.Node); decoder.Decode(document) == nil; document = new(yaml.Node) {
+		visit(document)
+	}
+	return found
+}
+
+func anyGrants(permissions []suppress.Ignore, other suppress.Ignore) bool {
+	return slices.ContainsFunc(permissions, func(e suppress.Ignore) bool { return grantsAllOf(e, other) })
+}
+
+func grantsAllOf(e, other suppress.Ignore) bool {
+	lacksAction := slices.ContainsFunc(other.Actions, func(action model.Action) bool { return !slices.Contains(e.Actions, action) })
+	lastsAsLong := e.Until == "" || other.Until != "" && e.Until >= other.Until
+	return !lacksAction && lastsAsLong && e.Rule == other.Rule && e.Subject == other.Subject && e.File == other.File && reflect.DeepEqual(e.Object, other.Object)
 }

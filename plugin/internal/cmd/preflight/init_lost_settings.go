@@ -12,6 +12,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/doctor"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -59,7 +60,7 @@ func settingsOf(job batchv1.Job, jobFlags *pflag.FlagSet) []string {
 	var settings []string
 	for _, container := range pod.Containers {
 		for _, argument := range normalizeArguments(container.Args, jobFlags) {
-			if !strings.HasPrefix(argument, permissionFlag) { // It follows the settings, so its loss is intended.
+			if !strings.HasPrefix(argument, config.PermissionFlag) { // It follows the settings, so its loss is intended.
 				settings = append(settings, "the argument "+argument)
 			}
 		}

@@ -55,9 +55,6 @@ const (
 	permissionAdvice = "write permissions under ignore in your settings, from which preflight init copies them"
 )
 
-// permissionFlag is followed by the JSON of a permission, which is an entry of the setting ignore with actions.
-const permissionFlag = "--ignore="
-
 // settingsForJob returns the arguments that give the Job the limits and permissions of the settings, and a warning
 // for each other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
 // whether the Job could have anything to download.
@@ -86,7 +83,7 @@ func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func(
 		}
 	}
 	for _, permission := range permissions {
-		args = append(args, permissionFlag+config.FormatPermission(permission))
+		args = append(args, config.PermissionFlag+config.FormatPermission(permission))
 	}
 	return args, warnings
 }

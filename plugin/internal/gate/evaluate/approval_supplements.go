@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -22,7 +23,7 @@ import (
 // does not list it: OnlyIfRecorded any approval, and VisiblePartInDigest one in the old format.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
-	ofAnySubject := slices.Concat(d.possibleReplacements(key), d.repairedFolder(folder, key), d.editedMergedValues(key))
+	ofAnySubject := slices.Concat(d.possibleReplacements(key), d.repairedFolder(folder, key), d.editedMergedValues(key), d.changedPlaces(folder, key))
 	if u == nil {
 		return ofAnySubject
 	}
@@ -55,6 +56,36 @@ func (d *unitDigests) editedMergedValues(key string) []approval.Supplement {
 		return nil
 	}
 	return []approval.Supplement{{Name: "its merged values", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: isNew}}
+}
+
+// changedPlaces covers where the change adds, edits or removes an object of another node manager. The main digest has
+// only its content, and many clusters get the same MachineConfig, or the same version in their ClusterVersion.
+func (d *unitDigests) changedPlaces(folder, key string) []approval.Supplement {
+	if !d.change.ComparesRevisions() {
+		return nil
+	}
+	var places []string
+	addChanged := func(definitions, otherSide []target.DeliveredObject) {
+		for _, o := range definitions {
+			isSame := func(other target.DeliveredObject) bool {
+				return other.Unit == o.Unit.OtherSide && manifest.Equal(o.Object.Object, other.Object.Object)
+			}
+			if !slices.ContainsFunc(otherSide, isSame) {
+				places = append(places, o.Unit.ManagementClusterPath+" "+o.Unit.Destination+" "+o.Unit.Key())
+			}
+		}
+	}
+	for _, e := range d.change.Units.Entries {
+		isSubject := kinds.RoleOf(e.GroupKind) == kinds.NodeManager && render.ID{Kind: e.Kind, Namespace: e.Namespace, Name: e.Name}.Key() == key
+		if isSubject && (folder == "" || slices.Contains([]string{e.Target.Folder, e.Target.String(), e.Target.ExplicitName()}, folder)) {
+			addChanged(e.RenderedInHead, e.RenderedInBase)
+			addChanged(e.RenderedInBase, e.RenderedInHead)
+		}
+	}
+	if len(places) == 0 {
+		return nil
+	}
+	return []approval.Supplement{{Name: "the places where it changes", Digest: manifest.Hash(lists.SortedUnique(places)...), Changed: true, OnlyIfRecorded: true}}
 }
 
 // editsOfHiddenChildren handles a parent that no longer builds. Its children with pools are then not

@@ -9,4 +9,4 @@ spec:
         args:
         - preflight
         - flux
-        - '--ignore={"rule":"rollout/*","object":{"namespace":"prod"},"actions":["scale-down"],"reason":"at night"}'
+        - "--ignore={\"rule\":\"rollout/*\",\"object\":{\"namespace\":\"prod\"},\"actions\":[\"scale-down\"],\"reason\":\"an earlier reason\"}"
