@@ -489,6 +489,8 @@ func limitCases() map[string]limitCase {
 		"payload of an unknown hash is not generated": {limits.HostedCluster, 30, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields { return payloadCondition(n, "False CloudConfigPending") }},
 		"payload is not generated": {limits.Payload, 10, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields {
 			pool := nodePool("bbbbbbbb", fields{"replicas": 2}, 2, cond(n, "ValidGeneratedPayload False CloudConfigPending"), cond(month, "ConfigUpdatePending False AsExpected"))
+			// Without a baseline, the operator reports no pending update whatever its hash is.
+			pool["metadata"].(fields)["annotations"].(fields)[nodepool.AnnotationBaseline] = "cccccccc"
 			return append(scene{machines: []machine{healthy, healthy}}.objects(), pool)
 		}},
 		"invalid setting": {limits.PoolCondition, 10, degraded, health.PoolConditions, "NodePool/workers", func(n int) []fields {
