@@ -180,7 +180,7 @@ func mayHaveWrongSpec(t *tree.Tree, m *tree.Object) bool {
 // editOrDelete words the last action. A wrong spec must change first: a successor from that spec would vote too, and
 // a later revert would end its host unchecked.
 func editOrDelete(t *tree.Tree, m *tree.Object) string {
-	deletion := "delete " + kindAndName(m.Object) + " in the management cluster"
+	deletion := "delete the " + kindAndName(m.Object) + " in the management cluster"
 	if !m.HasJoined() { // Cluster API deletes only a Node that it has matched.
 		deletion += ", and after it any Node of its host"
 	}

@@ -26,6 +26,7 @@ import (
 //	Add -o wide to see the evidence and 1 other abnormal condition or Event.
 func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSection {
 	var entries []paragraph
+	var onlyInWide []string
 	suppressed := 0
 	for _, f := range lists.Pointers(l.findings) {
 		telling := slices.IndexFunc(sections, func(section pageSection) bool { return !section.isEmpty() && l.tells(section.title, f) })
@@ -33,7 +34,8 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 		case f.Suppressed != nil:
 			suppressed++
 		case telling >= 0 && f.Rule == hazards.UndeterminedRule && secretstate.IsOrdinaryRollout(l.candidates):
-			// The fate of the Secrets is certain, and the tag would suggest otherwise.
+			// The fate of the Secrets is certain, and a tag on their section would suggest otherwise.
+			onlyInWide = append(onlyInWide, string(f.Severity)+" "+f.Rule)
 		case telling >= 0:
 			sections[telling].tags = append(sections[telling].tags, f)
 		default:
@@ -41,7 +43,7 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 		}
 	}
 
-	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".", ""))
+	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(onlyInWide, suppressed)+".", ""))
 	return append(sections, newSection(findingsTitle, priorityFindings, entries), pageSection{entries: []paragraph{hint}, isHint: true})
 }
 
@@ -96,8 +98,8 @@ var rulesAboutCause = []string{
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }
 
-func (l *Line) whatWideAdds(suppressedFindings int) string {
-	more := []string{"the evidence"}
+func (l *Line) whatWideAdds(findings []string, suppressedFindings int) string {
+	more := append([]string{"the evidence"}, findings...)
 	if n := len(l.otherObservations()); n == 1 {
 		more = append(more, "1 other abnormal condition or Event")
 	} else if n > 1 {
