@@ -3,8 +3,11 @@ package explain
 import (
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -80,8 +83,21 @@ func terraformKubeconfig(t *testing.T, objects string) string {
 		fakekube.Kind{Version: "v1", Resource: "configmaps", Kind: "ConfigMap"},
 		fakekube.Kind{Group: group, Version: "v1alpha1", Resource: "terraformclusters", Kind: "TerraformCluster"},
 		fakekube.Kind{Group: group, Version: "v1alpha1", Resource: "terraformmachinepools", Kind: "TerraformMachinePool"})
-	s.Add(t, objects)
+	s.Add(t, recordedAMinuteAgo(t, objects))
 	return s.Kubeconfig(t, "shop", "east")
+}
+
+// recordedAMinuteAgo moves all times of a recording alike, because wait reads the real clock.
+func recordedAMinuteAgo(t *testing.T, objects string) string {
+	t.Helper()
+	timestamp := regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
+	parse := func(text string) time.Time {
+		parsed, err := time.Parse(time.RFC3339, text)
+		require.NoError(t, err)
+		return parsed
+	}
+	age := time.Since(parse(slices.Max(timestamp.FindAllString(objects, -1))))
+	return timestamp.ReplaceAllStringFunc(objects, func(text string) string { return parse(text).Add(age - time.Minute).Format(time.RFC3339) })
 }
 
 // withClusterCondition sets a condition of the TerraformCluster, which comes before the pool in a recording.

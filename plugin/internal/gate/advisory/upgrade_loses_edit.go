@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -103,7 +104,7 @@ func (u *upgrade) describeLostEdits(edits []lostEdit) string {
 
 // hyperShiftExample upgrades the operator of a NodePool that has further lines in its spec.
 func hyperShiftExample(spec string) model.Example {
-	pool := model.ExampleObject("hypershift.openshift.io/v1beta1", "NodePool", "workers", `spec:
+	pool := model.ExampleObject(wellknown.HyperShiftV1Beta1, "NodePool", "workers", `spec:
   clusterName: shop
   replicas: 3
   release: {image: "quay.io/openshift-release-dev/ocp-release:4.21.10-multi"}
