@@ -30,8 +30,8 @@ func TestWhyAnObjectIsMachineRelated(t *testing.T) {
 		"an unrendered unit may hold a NodePool that does": {
 			change: greets(tuning + remoteRelease("vendor", "")), blocked: "ConfigMap fleet/tuning: this object changes, but no pool that uses it was found",
 		},
-		"node configuration without any NodePool is not": {change: greets(tuning), says: "outside: ConfigMap fleet/tuning"},
-		"a ConfigMap beside an unrendered unit is not":   {change: greets(banner + remoteRelease("vendor", "")), says: "outside: ConfigMap fleet/banner"},
+		"it is a node configuration without any NodePool": {change: greets(tuning), blocked: "no pool that uses it was found"},
+		"a ConfigMap beside an unrendered unit is not":    {change: greets(banner + remoteRelease("vendor", "")), says: "outside: ConfigMap fleet/banner"},
 		"the values of a rendered release are evaluated": {
 			change: replacing(released(web, "valuesFrom: [{kind: ConfigMap, name: banner, valuesKey: text, targetPath: text}]")+banner, "hello", "goodbye"),
 			says:   "evaluated: ConfigMap fleet/banner: it is an input of HelmRelease fleet/shop",

@@ -222,10 +222,10 @@ func TestDefinitionsBeyondTheLimitAreUnknown(t *testing.T) {
 	for i := range pipeline.MaxAlternatives + 2 {
 		sites += tuningIn(fmt.Sprintf("site-%03d", i), fmt.Sprint("a", i))
 	}
-	elsewhere := strings.ReplaceAll(sites, "namespace: fleet", "namespace: monitoring")
+	elsewhere := strings.NewReplacer("namespace: fleet", "namespace: monitoring", "  config: |", "  sample: |").Replace(sites)
 	mutable := strings.ReplaceAll(sites, "\ndata:\n", "\nimmutable: false\ndata:\n")
 	testScenarios(t, revisions, map[string]scenario{
-		"but not if no pool can read them": {change: sides{poolIn("pools") + elsewhere, poolIn("pools") + strings.ReplaceAll(elsewhere, "  config: |", "  other: |")}},
+		"but not if no pool can read them": {change: sides{poolIn("pools") + elsewhere, poolIn("pools") + strings.ReplaceAll(elsewhere, "  sample: |", "  other: |")}},
 		"harmless edits":                   {change: sides{poolIn("pools") + sites, poolIn("pools") + mutable}, blocked: "more than 64 of them"},
 	})
 }
