@@ -13,7 +13,9 @@ import (
 )
 
 // Quote formats a value as the verb %q does.
-func Quote[T any](value T) string { return escapeNewer(fmt.Sprintf("%q", value)) }
+func Quote[T string | map[string]string | map[string]any](value T) string {
+	return escapeNewer(fmt.Sprintf("%q", value))
+}
 
 // IsLetterOrDigit is false for a character that a later version of Unicode adds.
 func IsLetterOrDigit(r rune) bool {

@@ -79,7 +79,8 @@ func terraformKubeconfig(t *testing.T, objects string) string {
 	t.Helper()
 	const group = "infrastructure.cluster.x-k8s.io"
 	s := fakekube.New(t)
-	s.Kinds = append(fixture.ClusterAPIServer(t).Kinds,
+	s.Kinds = fixture.ClusterAPIServer(t).Kinds
+	s.Kinds = append(s.Kinds,
 		fakekube.Kind{Version: "v1", Resource: "configmaps", Kind: "ConfigMap"},
 		fakekube.Kind{Group: group, Version: "v1alpha1", Resource: "terraformclusters", Kind: "TerraformCluster"},
 		fakekube.Kind{Group: group, Version: "v1alpha1", Resource: "terraformmachinepools", Kind: "TerraformMachinePool"})
