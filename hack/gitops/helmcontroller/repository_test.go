@@ -128,7 +128,7 @@ func from(entries ...string) string { return "valuesFrom: [" + strings.Join(entr
 
 func valuesAndScalars(text string) files {
 	f := values("hub", watched, text)
-	f["hub/1-values.yaml"] = strings.Replace(f["hub/1-values.yaml"], "data: {", "data: {zone: a, size: '4', ", 1)
+	f["hub/1-values.yaml"] = strings.Replace(f["hub/1-values.yaml"], "\ndata: {", "\ndata: {zone: a, size: '4', ", 1)
 	return f
 }
 
