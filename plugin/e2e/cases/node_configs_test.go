@@ -69,6 +69,7 @@ func TestANodeConfigurationIsNewWhereItWasMissing(t *testing.T) {
 	for kind, config := range map[string]string{
 		"MachineConfig":          machineConfig.manifest,
 		"ControlPlaneMachineSet": "apiVersion: machine.openshift.io/v1\nkind: ControlPlaneMachineSet\nmetadata: {name: cluster}\nspec: {state: Active}\n",
+		"in a Policy":            inPolicy(machineConfig.manifest),
 		"PerformanceProfile":     "apiVersion: performance.openshift.io/v2\nkind: PerformanceProfile\nmetadata: {name: fast}\nspec: {cpu: {isolated: 2-7}}\n",
 	} {
 		has := func(folder string) fileSet { return overlayWith(folder, config, "config.yaml") }

@@ -54,6 +54,7 @@ func findWrappedChanges(change *pipeline.Change, mgmtResults []mgmtResult, entri
 			}
 		}
 	}
+	separateRelocated(wrappers)
 	files := lists.Filter(entries, func(entry Change) bool { return entry.Type == File })
 	changes := compareWrappedObjects(append(wrappers, wrappersAmongFiles(change, files, gaps, set)...))
 
@@ -67,6 +68,20 @@ func findWrappedChanges(change *pipeline.Change, mgmtResults []mgmtResult, entri
 		c.hasMachineAutoscaler = autoscalers.mayScale(c.objectChange)
 	}
 	return changes
+}
+
+// separateRelocated keeps the objects of a wrapper from being paired if it is removed in one place and added in
+// another. The pipeline has then decided that the two are for different clusters.
+func separateRelocated(wrappers []*changedWrapper) {
+	isRemoved := func(w *changedWrapper) bool { return len(w.new) == 0 }
+	isAdded := func(w *changedWrapper) bool { return len(w.old) == 0 }
+	for _, copies := range lists.GroupBy(wrappers, func(w *changedWrapper) [2]string { return [2]string{w.peers, w.id} }) {
+		if slices.ContainsFunc(copies, isRemoved) {
+			for _, added := range lists.Filter(copies, isAdded) {
+				added.peers = added.id
+			}
+		}
+	}
 }
 
 // editKey is equal for the same edit of two objects, even if a chart gives them other names.
