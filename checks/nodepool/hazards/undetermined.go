@@ -27,7 +27,7 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	f := newFinding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p))
 	if ordinary.IsRollout(p.Candidates) {
-		f.Message = "the HyperShift operator keeps and renews the Secrets that new machines boot with. " + ordinary.TwoNames
+		f.Message = "the HyperShift operator " + ordinary.Meaning
 		f.Fix = &model.Fix{Description: "you do not need to do anything, and no further input tells the two states apart"}
 	}
 	if p.Object.Rendered() {

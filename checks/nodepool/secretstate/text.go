@@ -135,7 +135,7 @@ func (s Summary) Meaning() string {
 	case s.hasNoSecretsYet():
 		return "the operator stops before it creates the first Secrets and machines of this pool"
 	case ordinary.IsRollout(s.States):
-		return "the operator keeps and renews the Secrets that new machines boot with. " + ordinary.TwoNames
+		return "the operator " + ordinary.Meaning
 	case len(s.States) != 1:
 		return ""
 	}

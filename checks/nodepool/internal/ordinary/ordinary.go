@@ -3,8 +3,9 @@ package ordinary
 
 import "slices"
 
-// TwoNames follows the sentence that says what happens to the Secrets, and explains why a report names two states.
-const TwoNames = "That is so in both NewRollout and ContinuedRollout, which differ only in whether an upgrade of the operator has changed the payload during the rollout"
+// Meaning continues "the operator". It says what happens to the Secrets, and then why a report names two states.
+const Meaning = "keeps and renews the Secrets that new machines boot with. " +
+	"That is so in both NewRollout and ContinuedRollout, which differ only in whether an upgrade of the operator has changed the payload during the rollout"
 
 // IsRollout reports whether the possible states are exactly NewRollout and ContinuedRollout. No object tells these
 // apart, so it is pointless to ask for more input. State is nodepool.State, whose package imports this one.

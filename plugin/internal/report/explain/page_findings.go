@@ -26,7 +26,6 @@ import (
 //	Add -o wide to see the evidence and 1 other abnormal condition or Event.
 func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSection {
 	var entries []paragraph
-	var onlyInWide []string
 	suppressed := 0
 	for _, f := range lists.Pointers(l.findings) {
 		telling := slices.IndexFunc(sections, func(section pageSection) bool { return !section.isEmpty() && l.tells(section.title, f) })
@@ -34,8 +33,7 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 		case f.Suppressed != nil:
 			suppressed++
 		case telling >= 0 && f.Rule == hazards.UndeterminedRule && secretstate.IsOrdinaryRollout(l.candidates):
-			// The fate of the Secrets is certain, and a tag on their section would suggest otherwise.
-			onlyInWide = append(onlyInWide, string(f.Severity)+" "+f.Rule)
+			entries = append(entries, ordinaryRolloutParagraph(f, s))
 		case telling >= 0:
 			sections[telling].tags = append(sections[telling].tags, f)
 		default:
@@ -43,7 +41,7 @@ func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSecti
 		}
 	}
 
-	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(onlyInWide, suppressed)+".", ""))
+	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".", ""))
 	return append(sections, newSection(findingsTitle, priorityFindings, entries), pageSection{entries: []paragraph{hint}, isHint: true})
 }
 
@@ -59,6 +57,18 @@ func (l *Line) tells(title string, f *model.Finding) bool {
 		return f.Message == l.Cause.Message || l.isAboutCause(f.Rule)
 	}
 	return false
+}
+
+// ordinaryRolloutParagraph shows the finding that the summary line counts. It leaves out the rule's id, which would
+// suggest that the fate of the Secrets is unknown.
+func ordinaryRolloutParagraph(f *model.Finding, s display.Style) paragraph {
+	const gap = "  "
+	return paragraph{
+		label:      s.Severity(f.Severity) + gap,
+		labelWidth: len(f.Severity) + len(gap),
+		text:       "Two state names fit this rollout. You do not need to do anything.",
+		finding:    f,
+	}
 }
 
 func findingMessage(f *model.Finding) string {
@@ -98,8 +108,8 @@ var rulesAboutCause = []string{
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }
 
-func (l *Line) whatWideAdds(findings []string, suppressedFindings int) string {
-	more := append([]string{"the evidence"}, findings...)
+func (l *Line) whatWideAdds(suppressedFindings int) string {
+	more := []string{"the evidence"}
 	if n := len(l.otherObservations()); n == 1 {
 		more = append(more, "1 other abnormal condition or Event")
 	} else if n > 1 {
