@@ -10,7 +10,6 @@ package modulevars
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -18,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Edit is a field of a source that is added, changed or removed. Either value may be absent.
@@ -33,11 +33,10 @@ func Edits(old, changed *model.Object) []Edit {
 		return nil
 	}
 	before, after := variablesOf(old), variablesOf(changed)
-	keys := maps.Clone(before)
-	maps.Copy(keys, after)
+	keys := lists.SortedKeyUnion(before, after)
 
 	var edits []Edit
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
+	for _, key := range keys {
 		from, to := before[key], after[key]
 		switch {
 		case from.at.Exists() == to.at.Exists() && from.text == to.text:

@@ -151,8 +151,7 @@ func (m *assessment) droppedFieldEdits(old, changed *model.Object, related []*mo
 
 	release := install.ReleaseOf(install.KubeadmControlPlane, m.Base, m.New).Version
 	if changed.GroupKind() == model.MachineDeploymentKind {
-		oldest, _ := install.CoreReleases(m.Base, m.New)
-		release = oldest.Version
+		release = m.oldestRelease.Version
 	}
 	mayLackV1Beta2 := release.IsZero() || version.Older(release, firstWithV1Beta2, version.CoreOnly)
 	if mayLackV1Beta2 && slices.ContainsFunc(related, showsV1Beta2) {
