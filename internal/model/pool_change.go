@@ -23,4 +23,13 @@ type PoolChange struct {
 	Entry, Name string
 	// Removed is the old manifest of a pool that the change removes. Only it has that pool's labels.
 	Removed *Object
+	// Cluster is that of a pool with a Name. It is zero if the base does not show it.
+	Cluster PoolCluster
+}
+
+// PoolCluster is the Cluster or HostedCluster to which a pool belongs before a change.
+type PoolCluster struct {
+	ObjectRef
+	// Manifest has its labels. It is nil if the base lacks the cluster.
+	Manifest *Object
 }

@@ -46,7 +46,7 @@ func (in *Input) formerFindings(r rollout.Rollout) []model.FormerFinding {
 	for _, former := range in.Former(r) {
 		rule := NotKnownID
 		if former.Replaces() && in.requiresPermission() {
-			rule = notAllowedID
+			rule = NotAllowedID
 		}
 		f := in.newFinding(former, "")
 		out = append(out, model.FormerFinding{Rule: rule, Object: f.Object, Subject: f.Subject, About: f.About})

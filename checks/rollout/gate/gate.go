@@ -37,6 +37,8 @@ type Input struct {
 	New, Base *model.Snapshot
 	// Removed are the objects that the change deletes, which Base omits. They give findings a position.
 	Removed []*model.Object
+	// OldStates returns the management clusters that may have had a pool. It is nil if Base and Removed have all pools.
+	OldStates func(rollout.Rollout) []OldState
 	// Unseen are changes that could not be read.
 	Unseen []model.Problem
 	// Units are the changed HelmReleases, Kustomizations and the like that could not be rendered.

@@ -5,10 +5,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-const notAllowedID = "rollout/not-allowed"
+// NotAllowedID is the rule that blocks a rollout, a deletion or a risky scale-down that has no approval.
+const NotAllowedID = "rollout/not-allowed"
 
 var notAllowed = Rule{Meta: model.Meta{
-	ID: notAllowedID, Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: NotAllowedID, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "Machines would roll where no rollout is allowed",
 	Why:    "With --no-rollout or --require-approval, a change must not replace or delete machines without permission. Most edits are not meant to replace machines, and a rollout is hard to stop once it has begun.",
 	Fix:    "Revert the change, or record an approval with `kubectl rollout-pin approve`. With --no-rollout, you can instead allow the rollout with the annotation " + AllowAnnotation + ". Write your reason as the value, and put the annotation on the pool, its Cluster, its ClusterClass or its entry in the Cluster's topology. --require-approval ignores that annotation, and the CI job that `init` writes uses --require-approval.",

@@ -30,7 +30,7 @@ func DescribePool(r rollout.Rollout, actions ...model.Action) model.PoolChange {
 	if isInTopology(r) {
 		change.Entry = r.Subject()
 	} else {
-		change.Name = r.Name
+		change.Name, change.Cluster = r.Name, poolCluster(r.Kind, r.Namespace, r.Cluster)
 	}
 	return change
 }
@@ -52,10 +52,10 @@ func (in *Input) PoolChange(r rollout.Rollout) model.PoolChange {
 	}
 	change := DescribePool(r, actions...)
 	change.Removed = in.removedObject(r)
-	if isInTopology(r) {
-		change.HasMembers = r.HasMembersIn(in.Base.Find(model.Reference{GroupKind: model.ClusterKind, Namespace: r.Namespace, Name: r.Cluster}))
-	} else {
-		change.HasMembers = r.HasMembersIn(poolIn(in.Base, r))
+	before := in.poolBefore(r)
+	change.HasMembers = r.HasMembersIn(before.manifest)
+	if !isInTopology(r) {
+		change.Cluster = before.cluster(r)
 	}
 	return change
 }
@@ -64,7 +64,7 @@ func (in *Input) PoolChange(r rollout.Rollout) model.PoolChange {
 func (in *Input) PoolsWithPermission() []rollout.Rollout {
 	return in.coveredByPermission(func(r rollout.Rollout) string {
 		if r.Replaces() && in.requiresPermission() {
-			return notAllowedID
+			return NotAllowedID
 		}
 		return NotKnownID
 	})

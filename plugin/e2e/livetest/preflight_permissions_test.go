@@ -16,6 +16,8 @@ func permission(fields string) string {
 var (
 	webMayShrink = withSetting(permission("rule: rollout/*, object: {name: web}, actions: [scale-down]"))
 	shopMayRoll  = withSetting(permission("rule: rollout/*, object: {namespace: shop}, actions: [replace]"))
+
+	poolsOfShopMayShrink = withSetting(permission("rule: rollout/*, object: {kind: Cluster, name: shop}, actions: [scale-down]"))
 	// The limit is below the four machines of the pool.
 	entryMayShrink = fileEdits{".rollout-pin.yaml": {
 		"maxMachines: 20", "maxMachines: 3\n" + permission("rule: rollout/*, object: {kind: Cluster, name: mill}, subject: MachineDeployment/web, actions: [scale-down]"),
@@ -41,6 +43,20 @@ var permissionRows = []parityRow{
 	{
 		name: "a permitted scale to zero of a NodePool", part: "hypershift", change: fileEdits{"clusters/node-pool.yaml": {"replicas: 3", "replicas: 0"}},
 		before: withSetting(permission("rule: rollout/*, object: {kind: NodePool}, actions: [scale-down]")),
+	},
+	{
+		name: "a scale to zero that the permission of a HostedCluster covers", part: "hypershift", change: fileEdits{"clusters/node-pool.yaml": {"replicas: 3", "replicas: 0"}},
+		before: withSetting(permission("rule: rollout/*, object: {kind: HostedCluster, name: dock}, actions: [scale-down]")),
+	},
+	{
+		name: "a scale to zero beside the permission of another HostedCluster", part: "hypershift", change: fileEdits{"clusters/node-pool.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls,
+		before: withSetting(permission("rule: rollout/*, object: {kind: HostedCluster, name: pier}, actions: [scale-down]")),
+	},
+	{name: "a scale to zero that the permission of a Cluster covers", before: poolsOfShopMayShrink, change: webToZero},
+	{name: "a rollout in a Cluster whose pools may shrink", before: poolsOfShopMayShrink, change: newVersion, want: rolls},
+	{
+		name: "a removal that the permission of a Cluster covers", part: "batch", remove: []string{"clusters/batch.yaml"},
+		before: withSetting(permission("rule: rollout/*, object: {kind: Cluster, name: shop}, actions: [delete]")),
 	},
 	{
 		name: "a permission that keeps maxMachines", change: webToZero, want: answer{blockedBy: "rollout/too-many"}, wantApproved: answer{blockedBy: "rollout/too-many"},

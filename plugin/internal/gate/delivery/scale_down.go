@@ -62,5 +62,8 @@ func HiddenSize(o *model.Object, field string) model.Finding {
 	f.Field = field
 	f.Position = o.At(o.Follow(field))
 	f.Pool = gate.DescribePool(*verdict.PoolWithReplicasAt(o, field), model.ActionScaleDown)
+	if f.Pool.Name != "" {
+		f.Pool.Cluster = gate.ClusterNamedBy(o)
+	}
 	return *f
 }

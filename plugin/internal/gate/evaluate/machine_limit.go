@@ -49,8 +49,17 @@ func (g *gatekeeper) limitInput(joined Verdicts, approver gate.Approver) *gate.I
 	total.Rollouts = withScaleDownsAsDeletions(pools)
 	total.Former = func(r rollout.Rollout) []rollout.Rollout { return withFormerScaleDown(r, pools) }
 	total.FurtherActions = g.furtherActions.of
+	total.OldStates = g.oldStates
 	total.Suppress = g.markSuppressed
 	return total
+}
+
+// oldStates returns the management clusters that may have had a pool. A verdict has a folder only if its name is
+// ambiguous.
+func (g *gatekeeper) oldStates(r rollout.Rollout) []gate.OldState {
+	return lists.FilterMap(g.change.Scopes, func(scope *pipeline.Scope) (gate.OldState, bool) {
+		return gate.OldState{Base: scope.Base, Removed: scope.Deleted}, scope.Base != nil && (r.Folder == "" || r.Folder == scope.Folder)
+	})
 }
 
 // markSuppressed marks the findings, of any management cluster, that the user has suppressed.

@@ -149,6 +149,9 @@ func (c machineCounter) unsuppressed(pools []countedPool) []countedPool {
 		name, _ := approval.ObjectOfSubject(p.Subject)
 		if o, found := c.subjects.find(c.subjects.head, name, p.Target); found {
 			excess.Object, excess.Position = o.Ref(), o.At(o.Value)
+			if p.change.Entry == "" && p.change.Name == "" { // An approval does not record the cluster of its pool.
+				excess.Pool.Name, excess.Pool.Cluster = o.Name, gate.ClusterNamedBy(o.Object.Object)
+			}
 			excess.ManagementCluster = pipeline.ClusterOfOutput(o.Unit).Name()
 		}
 		return excess
