@@ -21,7 +21,7 @@ import (
 const blockedGuide = "guides/blocked.md"
 
 // permissionsGuide is the section of the manual about entries of the setting ignore that have actions.
-const permissionsGuide = "approvals.md#exempt-test-clusters"
+const permissionsGuide = "approvals.md#standing-permissions"
 
 func ruleText(m model.Meta, style display.Style) []byte {
 	var b bytes.Buffer
