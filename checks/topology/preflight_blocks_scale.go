@@ -39,6 +39,8 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 	}
 	if p.isPinned() {
 		advice += ". If you run Cluster API's draft implementation of version pins, pass --profile draft-impl instead"
+	} else {
+		f.CoveredBy = kubeadmJoin.ID
 	}
 	out.Report(withAdvice(f, "%s", advice))
 })}

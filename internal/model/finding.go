@@ -91,6 +91,9 @@ type Finding struct {
 	// RepeatedNote is the Because of the "not evaluated" note that Message repeats, if there is one. A
 	// report shows only one of the two.
 	RepeatedNote string `json:"-"`
+	// CoveredBy is a rule whose finding about the same subject, if there is one, has the same consequence and fix. A
+	// report for people then shows only that finding.
+	CoveredBy string `json:"-"`
 	// Folder distinguishes objects that have the same name in different folders.
 	Folder string `json:"-"`
 	// ManagementCluster names the cluster that has Object, and so decides whose suppressions apply. Unlike

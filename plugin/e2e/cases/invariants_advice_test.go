@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/ci"
 )
 
 var (
@@ -45,6 +47,21 @@ func findNeedlessRequestForInput(r printedReport) string {
 		}
 	}
 	return requestForInput.FindString(r.body)
+}
+
+func isComment(r printedReport) bool { return r.command == "check" && strings.HasPrefix(r.body, "#") }
+
+var (
+	// commandBlock has the flags of the CI job, which approve needs too.
+	commandBlock    = regexp.MustCompile("(?s)```sh\n.*?```")
+	flagWithSetting = regexp.MustCompile(`.{0,40} --(fetch|fetch-allow|unrelated|ignore|set|set-from|lookup|crds|profile|max-machines|max-minor-skew)($|[^\w=-]).{0,40}`)
+)
+
+func findFlagInComment(r printedReport) string {
+	if !isComment(r) {
+		return ""
+	}
+	return flagWithSetting.FindString(commandBlock.ReplaceAllString(r.body, ""))
 }
 
 var gateRule = regexp.MustCompile(`\brollout/(not-allowed|not-known|too-many)($|[^-])`)
@@ -86,6 +103,9 @@ func findRemedyMissingFromNext(r printedReport) string {
 	lettersOf := func(text string) string { return markup.ReplaceAllString(strings.ToLower(text), "") }
 
 	for _, fix := range r.gateFixes {
+		if isComment(r) {
+			fix = ci.WithSettings(fix)
+		}
 		first, _, _ := strings.Cut(fix, ", or ")
 		body := r.body
 		if first == "revert the change" { // It begins the step of the approval, which follows the offer to accept an error.

@@ -2,9 +2,9 @@ package checkrun
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -41,25 +41,19 @@ func (req *Request) passesWithSuppression() bool {
 // suppressionAdvice spells out the entry. An entry cannot name an API group, so one for all of Karpenter's NodePools
 // would exempt those of HyperShift too. For such a kind, it names the object.
 func suppressionAdvice(f *model.Finding) (advice string, found bool) {
-	o := f.Object
-	selector, covered := "kind: "+o.Kind, o.Kind+" objects"
-	literals := []string{o.Kind}
-	if kinds.IsKindOfPoolsToo(o.Kind) {
-		if o.Namespace != "" {
-			selector += ", namespace: '" + o.Namespace + "'"
-			literals = append(literals, o.Namespace)
+	entry := suppress.Ignore{Rule: f.Rule, Object: suppress.Selector{Kind: f.Object.Kind}, Reason: "reviewed elsewhere"}
+	covered := f.Object.Kind + " objects"
+	if kinds.IsKindOfPoolsToo(f.Object.Kind) {
+		if f.Object.Name == "" { // The entry would select every object.
+			return "", false
 		}
-		selector += ", name: '" + o.Name + "'"
-		literals = append(literals, o.Name)
+		entry.Object = selectorOf(*f.Object)
 		covered += " of that name"
 	}
-
-	// An object inside a script or template may have any text as its name, or one that the report hides.
-	if slices.ContainsFunc(literals, func(text string) bool { return !plainName.MatchString(text) }) {
-		return "", false
-	}
-	return fmt.Sprintf("if you review these nodes elsewhere, add `{rule: %s, object: {%s}, reason: reviewed elsewhere}` to the setting ignore, "+
-		"and merge that first (from then on, every change of %s passes unchecked, even a deletion)", f.Rule, selector, covered), true
+	return fmt.Sprintf("if you review these nodes elsewhere, add `%s` to the setting ignore, "+
+		"and merge that first (from then on, every change of %s passes unchecked, even a deletion)", entry.Inline(), covered), entry.HasPlainNames()
 }
 
-var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
+func selectorOf(o model.ObjectRef) suppress.Selector {
+	return suppress.Selector{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+}

@@ -63,7 +63,11 @@ func (a Assessment) reportChangedController(u *upgrade, out *model.Sink) {
 
 	// The lack of an advisory proves nothing for a release that nobody has reviewed.
 	if why := u.whyNotCovered(); why != "" && f.Severity != model.Info {
+		f.Statement = f.Message
 		f.Message += ". This upgrade is not known to be safe, because " + why
+		if f.Fix != nil { // The finding then says all that the note does.
+			f.RepeatedNote, f.Fix = why, &model.Fix{Description: "read the release notes; " + f.Fix.Description}
+		}
 		out.Skip(model.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
 	}
 	out.Report(f)

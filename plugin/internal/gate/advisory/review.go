@@ -4,7 +4,10 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A release is reviewed if its changes were searched for advisories. For any other release, the lack of an
@@ -19,6 +22,35 @@ func (a Assessment) WhyUnreviewed(object model.Reference) string {
 		}
 	}
 	return ""
+}
+
+// MayGoUnreviewed reports whether a report may advise to let all later releases of an object's controller pass. It may
+// for a new release of one provider. It may not for Cluster API itself, which manages every pool, nor for a project
+// whose patch releases have replaced machines, nor for an object that may install more than that provider.
+func (a Assessment) MayGoUnreviewed(object model.Reference) bool {
+	upgrades := lists.Filter(a.upgrades, func(u upgrade) bool { return u.comesFrom(object) })
+	if len(upgrades) != 1 || a.WhyUnreviewed(object) == "" {
+		return false
+	}
+	u := &upgrades[0]
+	isKnownToHarm := u.advisoryWarnsOfRollout() || len(u.lostEdits) > 0
+	isNewRelease := !u.To.IsZero() && u.fork == u.formerFork
+	return isNewRelease && !isKnownToHarm && u.Object.Reference() == object && installsOneController(u.Object) && !alwaysNeedsReview(u.Controller)
+}
+
+func installsOneController(o *model.Object) bool {
+	in := install.Of(o)
+	return in != nil && (in.Form == install.ProviderObject || in.Form == install.Workload)
+}
+
+// alwaysNeedsReview goes by the repository, because the controllers of k0smotron, for example, are one program.
+func alwaysNeedsReview(c *provider.Controller) bool {
+	isStrict := func(other *provider.Controller) bool {
+		return other.PatchesMayRoll || len(other.Bundles) > 0 || other.Name == "cluster-api"
+	}
+	return isStrict(c) || c.Repository != "" && slices.ContainsFunc(provider.Controllers(), func(other *provider.Controller) bool {
+		return other.Repository == c.Repository && isStrict(other)
+	})
 }
 
 // isHarmlessPatch reports whether a patch release passes without a review. Nearly all advisories begin with

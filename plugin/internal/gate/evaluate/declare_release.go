@@ -8,7 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DeclareRelease returns the advice on how to add a values file to the setting `releases`. It only
+// copyReaderAdvice comes first, because one ApplicationSet covers every cluster, whereas `releases` needs an entry for
+// each, and has neither charts from git nor parameters.
+const copyReaderAdvice = "if an object in another repository reads this file, copy that ApplicationSet or Application " +
+	"into a folder here that nothing applies, merge the copy first, in a pull request of its own, and keep it equal to the original; "
+
+// DeclareRelease returns the advice on how to show which chart reads a values file. For the setting `releases`, it only
 // mentions the unread files beside it: they may be more of its values, or those of other clusters,
 // which would override it.
 func DeclareRelease(file string, unread ...string) model.Advice {
@@ -19,7 +24,7 @@ func DeclareRelease(file string, unread ...string) model.Advice {
 		values += ", OTHER_FILES"
 		candidates = " (the same folder also has " + lists.JoinAtMost(lists.Map(beside, path.Base), maxNamedValuesFiles) + ")"
 	}
-	return model.AdviseOrReview("if you pass this file to helm, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
+	return model.AdviseOrReview(copyReaderAdvice + "if you pass this file to helm, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
 		"]}]` to .rollout-pin.yaml, and list all values files in the order of helm's -f flags" + candidates + "; otherwise leave the file out with --ignore if it affects no machines")
 }
 

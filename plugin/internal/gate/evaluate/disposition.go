@@ -68,6 +68,9 @@ type Change struct {
 	OfUnit bool `json:"-"`
 	// PassesUnread is true for a file that passes only because no unit reads it, and is no documentation.
 	PassesUnread bool `json:"-"`
+	// MayGoUnreviewed is true for an object that is blocked only because it installs an unreviewed release of a provider,
+	// if a report may advise to let all such releases pass.
+	MayGoUnreviewed bool `json:"-"`
 	// Note says why the change was not evaluated. It is set only if there is no object by which to find
 	// that note in the result.
 	Note *model.NotEvaluated `json:"-"`

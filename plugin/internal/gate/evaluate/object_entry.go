@@ -43,6 +43,7 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult, controll
 		return out
 	}
 
+	out.MayGoUnreviewed = out.Reason == controllers.WhyUnreviewed(o.Reference()) && controllers.MayGoUnreviewed(o.Reference())
 	out.Reason += wrongNamespaceHint(mgmt, evaluated.Clusters, o)
 	if !c.isFurther && r.coveredClassEdits[objectKeyOf(mgmt, o.Reference())] {
 		return out

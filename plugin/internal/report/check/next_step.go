@@ -20,6 +20,8 @@ type Step struct {
 	Edits         []string
 	// AcceptCommands each accept some errors as mistaken. A step has these in place of a Command.
 	AcceptCommands []string
+	// Settings are lines of YAML to copy into the settings file.
+	Settings []string
 	// Guide is the address of a page that describes the step, or "".
 	Guide string
 }
@@ -33,7 +35,7 @@ func (s Step) textWithGuide() string {
 }
 
 // NextSteps returns what the user should do: the safe remedy of whatever blocks the change, then the planned
-// edits, then how to accept an error, and the approval last.
+// edits, then how to accept an error, then the approval, and last the settings that would end such blocks for good.
 func NextSteps(d *Check, style display.Style) []Step {
 	v := VerdictOf(d)
 	edits, acceptance := d.editSteps(style), d.acceptanceSteps(style)
@@ -136,7 +138,7 @@ func writeNext(p *display.Page, d *Check) {
 		for i, edit := range step.Edits {
 			p.Line(p.Wrap(display.Clean(edit), "    "+strconv.Itoa(i+1)+". ", "       "))
 		}
-		for _, command := range append([]string{step.Command}, step.AcceptCommands...) {
+		for _, command := range slices.Concat([]string{step.Command}, step.AcceptCommands, step.Settings) {
 			if command != "" {
 				p.Line("    " + p.Cyan(display.Clean(command))) // A wrapped command could not be pasted.
 			}

@@ -20,7 +20,8 @@ func (d *Check) shortenedFindings() []*model.Finding {
 		isTagged[f] = isCoveredByTag(f)
 	}
 	untagged := slices.DeleteFunc(d.Findings(), func(f *model.Finding) bool { return isTagged[f] })
-	return lists.Map(d.withRefusedResultsQualified(untagged), func(f *model.Finding) *model.Finding {
+	distinct := withoutRepeatedReasons(withoutCoveredFindings(untagged))
+	return lists.Map(d.withRefusedResultsQualified(distinct), func(f *model.Finding) *model.Finding {
 		short := *f
 		if gate.Approvable(f.Rule) {
 			short.Message = cmp.Or(f.Statement, f.Message)

@@ -23,6 +23,7 @@ const (
 	notEvaluatedBudget = 4000
 	coverageBudget     = 2000
 	commandBudget      = 4000
+	settingsBudget     = 3500
 	collapsedBudget    = 2500 // for each of the three other folded lists
 	longestMessage     = 900
 	longestStep        = 1900 // so that three fit
@@ -66,9 +67,9 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	if len(steps) == 0 && guide == "" {
 		return
 	}
-	var advice, acceptance, commands []string
+	var advice, acceptance, commands, settings []string
 	for _, step := range steps {
-		text := "\n" + escapeMarkdown(shortenStep(step.Text))
+		text := "\n" + escapeMarkdown(shortenStep(WithSettings(step.Text)))
 		if step.Guide != "" {
 			text += " See [the guide](" + step.Guide + ")."
 		}
@@ -84,6 +85,8 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 			acceptance = append([]string{text}, lists.Map(step.AcceptCommands, commandBlock)...)
 		case step.Command != "":
 			commands = append(commands, text+commandBlock(step.Command))
+		case len(step.Settings) > 0:
+			settings = append(settings, text+settingsBlock(step.Settings))
 		default:
 			advice = append(advice, text)
 		}
@@ -91,8 +94,12 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 
 	m.printf("\n#### Next\n")
 	m.writeWithinBudget(stepsBudget, advice)
+	if how := howToFollow(m.String(), advice); how != "" {
+		m.printf("\n%s\n", how)
+	}
 	m.writeWithinBudget(acceptBudget, acceptance)
 	m.writeWithinBudget(commandBudget, commands)
+	m.writeWithinBudget(settingsBudget, settings)
 	if guide != "" {
 		m.printf("\nHelp: [My pull request is blocked](%s)\n", guide)
 	}
@@ -100,6 +107,11 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 
 // commandBlock shows a command for copying. That is one line which begins with a word, so it cannot close the fence.
 func commandBlock(command string) string { return "\n```sh\n" + display.Clean(command) + "\n```\n" }
+
+// settingsBlock shows YAML for copying. Its names have no backtick, so they cannot close the fence.
+func settingsBlock(lines []string) string {
+	return "\n```yaml\n" + strings.Join(lines, "\n") + "\n```\n"
+}
 
 // shortenStep masks and shortens a step. It keeps the end, because what to do often follows a long list of objects.
 func shortenStep(text string) string {
@@ -118,7 +130,7 @@ func paragraphs(texts []string) []string {
 
 func escapeAndMask(text string) string { return escapeMarkdown(mask.Text(text)) }
 
-func escapeAndClip(text string) string { return escapeMarkdown(clip(text)) }
+func escapeAndClip(text string) string { return escapeMarkdown(clip(WithSettings(text))) }
 
 // clip masks and shortens a text of any length. It cuts between words, since half of a secret would not be
 // recognized and masked.

@@ -48,7 +48,7 @@ var autolink = regexp.MustCompile(`[\w./:@#%?=+-]*(?:@\w|#\d|://|(?i:www\.|gh-\d
 
 // quotedCode matches a command or a name in backticks, as in this program's messages. It must be a
 // separate word, and have no character that could end a table cell or begin a tag.
-var quotedCode = regexp.MustCompile("(?:^|[ (])(`[\\w ./:=,{}'-]+`)[.,:;)]?(?: |$)")
+var quotedCode = regexp.MustCompile("(?:^|[ (])(`[\\w ./:=,{}'\"*\\[\\]-]+`)[.,:;)]?(?: |$)")
 
 // commandInCell returns a whole command line for the end of a table cell, or "" for none.
 func commandInCell(command string) string {
