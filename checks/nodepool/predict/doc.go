@@ -81,6 +81,8 @@ type Change struct {
 	Reasons []string `json:"reasons"`
 	// Effects has the edits behind each of the Reasons, with their values and positions.
 	Effects []wording.Effect `json:"-"`
+	// SizeReasons are those of the Reasons that only say that the size is edited.
+	SizeReasons []string `json:"-"`
 	// Cause is the first reason that determines Rolls. It is empty if nothing rolls.
 	Cause string `json:"-"`
 	// CauseKey identifies the cause in a baseline: see rollout.Rollout.WhyKey.

@@ -104,7 +104,7 @@ func (p *pool) copyVerdict(from *pool) {
 	p.Kind = from.Kind
 	p.setOutcome(from.currentOutcome())
 	p.fixedImageField = from.fixedImageField
-	p.ignoredEdits = from.ignoredEdits
+	p.IgnoredEdits = from.IgnoredEdits
 	p.ByImage = from.ByImage
 	p.TemplateChanges = from.TemplateChanges
 	p.Hosted = from.Hosted

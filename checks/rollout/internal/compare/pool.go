@@ -21,9 +21,7 @@ type pool struct {
 	notes    []model.NotEvaluated
 	// fixedImageField is the field that keeps a MachinePool's image although its version changes.
 	fixedImageField string
-	// ignoredEdits are those of a MachinePool's infrastructure that its provider does not apply.
-	ignoredEdits []provider.IgnoredEdit
-	// infrastructure is the object with those edits, such as an AWSMachinePool. It is nil if a topology generates it.
+	// infrastructure is the object with the IgnoredEdits, such as an AWSMachinePool. It is nil if a topology generates it.
 	infrastructure *model.Object
 	// renamedTemplates counts the causes that only give a template another name.
 	renamedTemplates int

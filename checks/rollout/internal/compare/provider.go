@@ -23,7 +23,7 @@ type providerChange struct {
 // the edits that the provider ignores.
 func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 	prediction := c.description.Compare(c.old, c.new, m.Now)
-	p.ignoredEdits = prediction.Ignored
+	p.IgnoredEdits = prediction.Ignored
 	futureRolloutAt := prediction.Due // zero unless a field such as rolloutAfter schedules one
 	if len(prediction.Changes) == 0 {
 		const noStrategy = ""

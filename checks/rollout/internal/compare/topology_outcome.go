@@ -101,7 +101,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 		p.ByImage = imageMayBeFixed // keeps later steps from counting a new version alone as a rollout
 
 		// Rules warn of these edits, which never reach the instances.
-		p.ignoredEdits = comparison.ignored
+		p.IgnoredEdits = comparison.ignored
 		if versionsDiffer(before.Object, after.Object) {
 			p.fixedImageField = fixedImageField
 		}

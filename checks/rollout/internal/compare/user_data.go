@@ -133,7 +133,7 @@ func (m *assessment) withUserDataEdits(result outcome, p *pool) outcome {
 		return result.because(slices.Concat(result.causes, lists.Map(edits, userDataEdit.cause)))
 	}
 	if certain := lists.Filter(edits, func(e userDataEdit) bool { return e.isCertain }); len(certain) > 0 {
-		p.ignoredEdits = lists.Filter(p.ignoredEdits, func(e provider.IgnoredEdit) bool { return e.Until != provider.NextRollout })
+		p.IgnoredEdits = lists.Filter(p.IgnoredEdits, func(e provider.IgnoredEdit) bool { return e.Until != provider.NextRollout })
 		causes := lists.Map(certain, userDataEdit.cause)
 		if result.rolls == Unknown {
 			causes = append(causes, result.causes...)

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
@@ -74,6 +75,8 @@ type Rollout struct {
 	// EditsNewMachines is true if a pool of a topology does not roll, but what is generated for it changes,
 	// so that later machines may differ.
 	EditsNewMachines bool `json:"-"`
+	// IgnoredEdits are those of a MachinePool's infrastructure that its provider does not apply.
+	IgnoredEdits []provider.IgnoredEdit `json:"-"`
 	// Hosted is true for a control plane without machines, which never rolls.
 	Hosted bool `json:"-"`
 	// Group is the pool's API group. It is empty if a topology generates the pool.

@@ -123,7 +123,7 @@ func (p Pool) FixedImageField() string { return p.pool.fixedImageField }
 // IgnoredEdits returns the edits of a MachinePool's infrastructure that no machine gets, and that
 // object. The object is nil if a topology generates it.
 func (p Pool) IgnoredEdits() ([]provider.IgnoredEdit, *model.Object) {
-	return p.pool.ignoredEdits, p.pool.infrastructure
+	return p.pool.IgnoredEdits, p.pool.infrastructure
 }
 
 // OnlyRenamesTemplates reports whether each cause is a new name for a template with the same content.

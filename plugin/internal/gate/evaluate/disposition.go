@@ -77,6 +77,10 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
+	// edit is what happens to that object.
+	edit *objectChange
+	// wrapperTitle names the wrapper of that edit for people.
+	wrapperTitle string
 	// wrapper is set if that object is inside another, or in a file that was not rendered: see changedWrapper.id.
 	wrapper string
 	// outcome is what the sync does to all definitions of that object. It is nil for input that needed no rendering.

@@ -117,6 +117,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 
 	result := &Result{
 		Verdicts:           gateOutput.Verdicts,
+		Plan:               buildPlan(&gateOutput.Verdicts, mgmtResults, changes, options.Now),
 		Gate:               gateOutput.approvals,
 		Changes:            changes,
 		Gaps:               unrendered,

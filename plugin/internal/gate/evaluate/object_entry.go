@@ -32,7 +32,7 @@ type objectReporter struct {
 func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult, controllers advisory.Assessment) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.CopyName(c.outcome), Position: c.position(), object: o}
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.CopyName(c.outcome), Position: c.position(), object: o, edit: c}
 	out.outcome, out.precedence = c.outcome.Whole(), precedenceOf(c)
 	out.managementCluster = mgmt.Change.ClusterName(out.outcome)
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {

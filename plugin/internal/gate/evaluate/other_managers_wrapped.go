@@ -191,6 +191,10 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 		o, entry := c.shown(), c.wrapper.entry
 		entry.Type, entry.Kind, entry.Namespace, entry.Name = Object, o.Kind, o.Namespace, o.Name
 		entry.Position, entry.object, entry.wrapper = c.position, o, c.wrapper.id
+		entry.edit = nil
+		if !c.wrapper.hidesNames && o.Reference() == c.object().Reference() { // The plan may name it.
+			entry.edit, entry.wrapperTitle = c.objectChange, c.wrapper.title
+		}
 		entry.Disposition, entry.Reason = c.disposition()
 		entry.Reason += " (in " + c.wrapper.title + ")"
 		return entry

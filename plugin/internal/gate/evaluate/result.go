@@ -2,11 +2,14 @@ package evaluate
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 )
 
 // Result is the evaluation of a change.
 type Result struct {
 	Verdicts
+	// Plan has a row for each pool or control plane that the change touches, the gravest first.
+	Plan []poolplan.Row
 	// Changes has the disposition (whether and why it passes) of every changed object, unit and file.
 	Changes []Change
 	// Gaps are the selected parts that could not be rendered, changed or not.

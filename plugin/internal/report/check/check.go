@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/conceal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
@@ -32,6 +33,8 @@ type Check struct {
 	Classes map[[2]string]string
 	// NodePools say for each HyperShift NodePool whether it rolls. They are sorted by namespace and name.
 	NodePools []predict.Change
+	// Plan has a row for each pool or control plane that the change touches, the gravest first.
+	Plan []poolplan.Row
 	// New is set by --base none: nothing exists yet, so nothing can roll.
 	New bool
 
@@ -89,6 +92,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 	d := &Check{
 		Base:                document.Base{Name: "check", Summary: document.Summary{Objects: r.Objects}},
 		Profile:             profile,
+		Plan:                r.Plan,
 		Changes:             r.Changes,
 		gated:               len(r.Gate.Targets) > 0,
 		hasApprovedUnits:    len(r.Gate.ApprovedUnits) > 0,
@@ -181,7 +185,7 @@ func (d *Check) Names() []string {
 // Mask passes the texts that may quote a value through hide. It runs before a format
 // escapes or wraps them, after which a secret would no longer be found.
 func (d *Check) Mask(hide func(string) string) {
-	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Units, &d.Changes, &d.Notes, d.ifAccepted).Replace(hide)
+	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Plan, &d.Units, &d.Changes, &d.Notes, d.ifAccepted).Replace(hide)
 	if d.cachedVerdict != nil {
 		d.cachedVerdict = sync.OnceValue(d.computeVerdict) // the cached verdict has unmasked copies of the texts
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
@@ -22,6 +23,7 @@ func JSONView(d *Check) any {
 		Head:       d.Head(),
 		Profile:    d.Profile,
 		ClusterAPI: rollout.ClusterAPI,
+		Plan:       lists.NonNil(d.Plan),
 		Clusters:   lists.NonNil(lists.Map(d.reportedClusters(), newClusterJSON)),
 		Rollouts:   lists.NonNil(lists.Map(d.Rollouts, newRolloutJSON)),
 		NodePools:  d.NodePools,
@@ -39,6 +41,7 @@ type checkJSON struct {
 	document.Head
 	Profile    string            `json:"profile"`
 	ClusterAPI string            `json:"clusterAPI"`
+	Plan       []poolplan.Row    `json:"plan"`
 	Clusters   []clusterJSON     `json:"clusters"`
 	Rollouts   []rolloutJSON     `json:"rollouts"`
 	NodePools  []predict.Change  `json:"nodePools,omitempty"`

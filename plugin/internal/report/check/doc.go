@@ -9,7 +9,7 @@
 //   - [Check] holds the results: a rollout.Rollout for each pool, whether or not it rolls, the findings of
 //     the rules, and a "not evaluated" note for each check that lacked input. JSON prints this.
 //   - [Verdict] reduces those results to the one line with which each format for people begins.
-//   - Below that line, the pools are listed by Cluster ([ClusterSummary]) or by cause ([Section]).
+//   - Below that line, the plan has a row for each changed pool, and the pools are listed by Cluster ([ClusterSummary]) or by cause ([Section]).
 //
 // Each format for people has one order: the verdict, the pools, the findings, what was not evaluated, the
 // notes, and [NextSteps]. No line refers to another.

@@ -12,8 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/plantable"
 )
 
 // writeNodePool writes the paragraph about a HyperShift NodePool in the text report. It says whether the pool
@@ -25,12 +27,20 @@ import (
 //	  - spec.taints changes, which does not roll nodes
 //
 // pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
-func writeNodePool(p *display.Page, v *Verdict, pool verdict.Pool) {
+// row is nil if the change does not touch the pool.
+func writeNodePool(p *display.Page, v *Verdict, pool verdict.Pool, row *poolplan.Row) {
 	n := pool.NodePool()
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, v.Proviso()))
+	showsSize := row != nil && row.Size.Changes && !row.Has(poolplan.Refused)
+	if showsSize {
+		p.Line("  - machines " + plantable.Size(row).String())
+	}
 	for i, reason := range reasonsWithPlaces(document.Context{Style: p.Style}, n) {
+		if showsSize && slices.Contains(n.SizeReasons, n.Reasons[i]) {
+			continue
+		}
 		isInError := func(f *model.Finding) bool { return f.Message == n.Reasons[i] }
 		if !p.Wide && slices.ContainsFunc(v.run.unapprovable, isInError) {
 			continue

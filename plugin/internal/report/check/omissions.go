@@ -12,11 +12,9 @@ import (
 type Omissions struct {
 	// Causes are the lines about edits and their effects.
 	Causes []Fact
-	// HasPools is true if some pool was not named.
-	HasPools bool
-	// SeparatePools names the pools of the shortened sections about a scale-down or an accepted error, which
-	// the outcomes of their Clusters do not show. The label of each line is the section's title.
-	SeparatePools []Fact
+	// PoolsIfAccepted names the pools of the shortened sections about an accepted error, whose outcomes the
+	// plan does not show. The label of each line is the section's title.
+	PoolsIfAccepted []Fact
 }
 
 // OmissionsOf compares the lines that a report shows with those of all sections.
@@ -30,10 +28,9 @@ func OmissionsOf(v *Verdict, c document.Context, shown []Fact) Omissions {
 	sections := v.Sections(0)
 	ifAccepted, _ := v.SectionsIfAccepted(0)
 	for i, s := range slices.Concat(sections, ifAccepted) {
-		if names := s.whereText(c, 0); !isShown[names] {
-			omitted.HasPools = true
-			if isIfAccepted := i >= len(sections); isIfAccepted || s.isScaleDown {
-				omitted.SeparatePools = append(omitted.SeparatePools, Fact{Label: s.Title(), Text: names})
+		if isIfAccepted := i >= len(sections); isIfAccepted {
+			if names := s.whereText(c, 0); !isShown[names] {
+				omitted.PoolsIfAccepted = append(omitted.PoolsIfAccepted, Fact{Label: s.Title(), Text: names})
 			}
 		}
 		if s.isScaleDown {

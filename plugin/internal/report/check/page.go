@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
@@ -77,7 +78,7 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 	remarks := append(OmissionTexts(d, style), document.HiddenText(d.Findings(), style))
 	if l.poolsByCause {
 		writeSections(p, v.Sections(p.Limit))
-		writeParagraph(p, CreatedLines(d)...)
+		writeParagraph(p, slices.Concat(createdLines(d), d.quietLines(style))...)
 		remarks = append(remarks, "-o wide shows each Cluster and NodePool, with the order of the steps.")
 	} else {
 		for _, owner := range l.owners {
@@ -126,21 +127,24 @@ type ownerParagraph struct {
 // ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
 func (d *Check) ownerParagraphs() []ownerParagraph {
 	v := VerdictOf(d)
+	plan := d.indexPlan()
 	var paragraphs []ownerParagraph
 	for _, s := range ClusterSummaries(d) {
+		quiet := plan.quietRows(s.Rollouts)
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         HarmRank(s.Rollouts...),
-			isUnaffected: s.isUnaffected(),
+			isUnaffected: s.isUnaffected() && len(quiet) == 0,
 			isNamespace:  s.name == "",
-			write:        func(p *display.Page) { writeClusterSummary(p, v.pending, s) },
+			write:        func(p *display.Page) { writeClusterSummary(p, v.pending, s, quiet) },
 		})
 	}
+	paragraphs = append(paragraphs, d.planParagraphs()...)
 	for _, pool := range NodePools(d) {
 		prediction := pool.NodePool()
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         HarmRank(*pool.Rollout),
 			isUnaffected: !hasNews(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
-			write:        func(p *display.Page) { writeNodePool(p, v, pool) },
+			write:        func(p *display.Page) { writeNodePool(p, v, pool, plan[poolplan.KeyOf(pool.Rollout)]) },
 		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
@@ -175,8 +179,8 @@ func writeSections(p *display.Page, sections []Section) {
 	}
 }
 
-// CreatedLines names the new Clusters that are accepted, the new pools of existing Clusters, and the new NodePools.
-func CreatedLines(d *Check) []string {
+// createdLines names the new Clusters that are accepted, the new pools of existing Clusters, and the new NodePools.
+func createdLines(d *Check) []string {
 	var clusters, pools []string
 	for _, s := range ClusterSummaries(d) {
 		switch {

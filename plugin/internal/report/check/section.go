@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
 
@@ -28,6 +29,38 @@ type Section struct {
 	omittedCauses int
 	// isScaleDown is true for the section about the pools whose lower size needs an approval.
 	isScaleDown bool
+	// isNamedByTable is true if the plan above the section shows which pools it is about.
+	isNamedByTable bool
+}
+
+// BelowTable returns the sections for a report that begins with the plan, which names some pools. A section then leaves
+// out their names, unless another section has the same outcome: the table does not say which pool has which cause.
+func BelowTable(sections []Section, isNamed map[poolplan.Key]bool) []Section {
+	perHeading := map[string]int{}
+	for _, s := range sections {
+		perHeading[s.heading]++
+	}
+	return lists.Map(sections, func(s Section) Section {
+		lacksName := slices.ContainsFunc(lists.Pointers(s.Pools), func(r *rollout.Rollout) bool { return !isNamed[poolplan.KeyOf(r)] })
+		s.isNamedByTable = perHeading[s.heading] == 1 && !lacksName
+		return s
+	})
+}
+
+// scaleDownPlaces returns the line that says where the lower sizes are written, if the section is about those.
+func (s Section) scaleDownPlaces(c document.Context) []Fact {
+	if !s.isScaleDown {
+		return nil
+	}
+	source := Fact{Label: "source"}
+	for _, r := range s.Pools {
+		source.Places = append(source.Places, newFact(c, "", r.GatedScaleDown.Position).Places...)
+	}
+	if source.Places = lists.Distinct(source.Places); len(source.Places) == 0 {
+		return nil
+	}
+	source.Text = source.PlaceList(document.Place)
+	return []Fact{source}
 }
 
 // Title says what happens to how many machines.
@@ -62,6 +95,9 @@ func (s Section) Facts(c document.Context) []Fact {
 		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
 			facts = append(facts, Fact{Label: "source", Text: places})
 		}
+	}
+	if s.isNamedByTable {
+		return slices.Concat(facts, s.scaleDownPlaces(c), s.approvalFacts(limit))
 	}
 	where := s.whereText(c, c.Style.Limit)
 	return slices.Concat(facts, []Fact{{Label: "where", Text: where, statement: where}}, s.approvalFacts(limit))

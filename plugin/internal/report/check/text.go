@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
@@ -21,16 +22,17 @@ import (
 //	    spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
 //	  creates: gpu (3)
 //	  does not roll: db (3)
-func writeClusterSummary(p *display.Page, pending pendingApprovals, s ClusterSummary) {
+func writeClusterSummary(p *display.Page, pending pendingApprovals, s ClusterSummary, quiet []*poolplan.Row) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
-	writeClusterDetails(p, pending, s)
+	writeClusterDetails(p, pending, s, quiet)
 }
 
 // writeClusterDetails writes what rolls, in which order, and what does not.
-func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSummary) {
+func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSummary, quiet []*poolplan.Row) {
 	if s.Change == nil { // Without a topology, there is no upgrade plan.
 		writePoolOutcomes(p, pending, s)
+		writeQuietRows(p, quiet)
 		return
 	}
 	c := *s.Change
@@ -44,6 +46,7 @@ func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSum
 		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
 	}
 	writePoolOutcomes(p, pending, s)
+	writeQuietRows(p, quiet)
 	for i, step := range s.NumberedSteps() {
 		if i == 0 && !s.IsNewCluster() {
 			p.Line("  in this order:")

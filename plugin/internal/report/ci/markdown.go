@@ -34,6 +34,9 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	case *merge.Joined:
 		unsuppressed = m.writeExplain(&d.Explain, unsuppressed)
 		m.writeCounts(doc.Findings())
+	case *merge.Merged:
+		m.writeCounts(doc.Findings())
+		m.writeRestOfPlan(d.Plan, m.writePlan(d.Plan))
 	case *lint.Lint:
 		m.writeVerdict(lint.Verdict(d))
 	case *renderversion.Render:

@@ -29,6 +29,7 @@ func upgradedFleet(clusters int, cause func(i int) []rollout.Cause) *check.Check
 		pool.Cluster, pool.How, pool.Because = fmt.Sprintf("shop-%04d", i), rollout.Replace, cause(i)
 		d.Rollouts = append(d.Rollouts, pool)
 	}
+	d.Plan = reporttest.PlanOf(d.Rollouts)
 	d.Seal()
 	return d
 }
@@ -70,6 +71,7 @@ func TestACommentShowsEveryCauseAndPoolOrSaysSo(t *testing.T) {
 		for i := range d.Rollouts {
 			d.Rollouts[i].Cluster = "shop"
 		}
+		d.Plan = reporttest.PlanOf(d.Rollouts)
 		assert.Contains(t, commentOn(t, d), "web-0099")
 	})
 	t.Run("they do not fit", func(t *testing.T) {

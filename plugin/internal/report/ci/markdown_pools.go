@@ -17,30 +17,38 @@ const incompleteNotice = `
 
 **This comment has no room for every cause and pool.** Before you approve, read the report of ` + "`check --limit 0`.\n"
 
-// writePools writes what happens to machines, and why. It folds the causes and pools that the limits cut.
+// writePools writes the plan, and then why machines are affected. It folds the causes and pools that the limits cut.
 func (m *markdown) writePools(d *check.Check) {
+	isNamed := m.writePlan(d.Plan)
+
 	v := check.VerdictOf(d)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
 	parts := slices.Concat(
-		lists.Map(v.Sections(m.Style.Limit), m.sectionPart),
-		plainParts(check.CreatedLines(d)),
+		lists.Map(check.BelowTable(v.Sections(m.Style.Limit), isNamed), m.sectionPart),
 		plainParts(d.PoolNotes(m.Style)),
 		lists.Map(ifAccepted, m.sectionPart),
 		plainParts(remarksIfAccepted),
 	)
 	written := m.writeWithinBudget(causesBudget, lists.Map(parts, func(p poolsPart) string { return p.text }))
 	omitted := check.OmissionsOf(v, m.Context, lists.FlatMap(parts[:written], func(p poolsPart) []check.Fact { return p.wholeFacts }))
+	m.writeUpgradeOrders(d)
 
-	hasAllCauses := m.writeFolded(display.Count(len(omitted.Causes), "more detail")+" of the change", "", omittedBudget, lists.Map(omitted.Causes, factItem))
-	hasAllPools := true
-	if omitted.HasPools {
-		hasAllPools = m.writeFolded("Pools by Cluster", "| Where | Machines |\n|---|---|\n", omittedBudget, poolRows(d, omitted))
-	} else { // That table has the order too.
-		m.writeWithinBudget(omittedBudget, paragraphs(lists.FilterMap(check.ClusterSummaries(d), upgradeOrder)))
-	}
-	if !hasAllCauses || !hasAllPools {
+	details := lists.Map(slices.Concat(omitted.Causes, omitted.PoolsIfAccepted), factItem)
+	hasAllDetails := m.writeFolded(display.Count(len(details), "more detail")+" of the change", "", omittedBudget, details)
+	hasAllPools := m.writeRestOfPlan(d.Plan, isNamed)
+	if !hasAllDetails || !hasAllPools {
 		m.WriteString(incompleteNotice)
 	}
+}
+
+// writeUpgradeOrders says in which steps each Cluster is upgraded. It folds the steps of a fleet.
+func (m *markdown) writeUpgradeOrders(d *check.Check) {
+	orders := paragraphs(lists.FilterMap(check.ClusterSummaries(d), upgradeOrder))
+	if len(orders) <= display.Few {
+		m.writeWithinBudget(ordersBudget, orders)
+		return
+	}
+	m.writeFolded("The order of the upgrades", "", ordersBudget, orders)
 }
 
 // poolsPart is a section or a paragraph.
@@ -60,8 +68,12 @@ func (m *markdown) sectionPart(s check.Section) poolsPart {
 		c.Style.Limit = check.ScreenLines / 2
 	}
 
+	facts := s.Facts(c)
+	if len(facts) == 0 && check.AnswerOf(s.Pools[0]) == rollout.Refused { // The plan has said all.
+		return poolsPart{}
+	}
 	part := poolsPart{text: "\n#### " + escapeMarkdown(s.Title()) + "\n\n"}
-	for _, f := range s.Facts(c) {
+	for _, f := range facts {
 		if len(f.Text) > longestMessage {
 			f.Text = clip(f.Text)
 		} else {
@@ -80,41 +92,11 @@ func (m *markdown) sectionPart(s check.Section) poolsPart {
 	return part
 }
 
-func factItem(f check.Fact) string { return "- " + f.Label + ": " + factWithCode(f) + "\n" }
+func factItem(f check.Fact) string {
+	return "- " + escapeMarkdown(f.Label) + ": " + factWithCode(f) + "\n"
+}
 
 func upgradeOrder(cluster check.ClusterSummary) (text string, isUpgradedInSteps bool) {
 	steps := cluster.NumberedSteps()
 	return cluster.Title() + " is upgraded in this order: " + strings.Join(steps, "; "), len(steps) > 1 && !cluster.IsNewCluster()
-}
-
-// poolRows returns the rows of the table that names every affected pool.
-func poolRows(d *check.Check, omitted check.Omissions) []string {
-	rows := lists.FilterMap(check.ClusterSummaries(d), clusterRow)
-	for _, n := range check.NodePools(d) {
-		if check.AnswerOf(*n.Rollout) != rollout.No {
-			rows = append(rows, tableRow(escapeAndMask("NodePool "+check.NodePoolName(n)), escapeAndMask(check.NodePoolVerdictText(n, ""))))
-		}
-	}
-	for _, f := range omitted.SeparatePools {
-		rows = append(rows, tableRow(escapeAndMask(f.Text), escapeAndMask(f.Label)))
-	}
-	return rows
-}
-
-// clusterRow has a line for each outcome, such as "Replaced: web (3)", and then the steps of an upgrade.
-func clusterRow(cluster check.ClusterSummary) (row string, isAffected bool) {
-	// One outcome can have two headings, such as "Replaced" and "Updated in place".
-	var groups [][]rollout.Rollout
-	for _, outcome := range check.Outcomes {
-		groups = append(groups, lists.GroupBy(cluster.PoolsWithAnswer(outcome.Answer), check.OutcomeHeading)...)
-	}
-	slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return check.HarmRank(a...) - check.HarmRank(b...) })
-
-	lines := lists.Map(groups, func(same []rollout.Rollout) string {
-		return escapeAndMask(check.OutcomeHeading(same[0]) + check.PaceSuffix(same) + ": " + check.PoolList(same, true))
-	})
-	if steps := cluster.NumberedSteps(); len(steps) > 1 {
-		lines = append(lines, escapeAndClip("In this order: "+strings.Join(steps, "; ")))
-	}
-	return tableRow(escapeAndMask(cluster.Title()), strings.Join(lines, "<br>")), len(groups) > 0
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 )
 
 // Find collects pointers to all printable strings of a report, so that secrets in them can be overwritten in
@@ -92,6 +93,7 @@ var keyFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Finding]():      {"Field", "Folder", "ManagementCluster"},
 	reflect.TypeFor[model.NotEvaluated](): {"ID"},
 	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
+	reflect.TypeFor[poolplan.Row]():       {"Cluster", "Folder", "Pool"},
 	reflect.TypeFor[predict.Change]():     {"Change", "Folder", "How"},
 }
 

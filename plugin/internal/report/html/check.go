@@ -23,6 +23,8 @@ type checkPage struct {
 	// Guide is the address of the help page, if the change is blocked.
 	Guide string
 
+	// PlanTable has a line for each changed pool, or for pools that differ only in their names.
+	PlanTable planTable
 	// Causes has a paragraph for each edit that affects pools, and Affected a table row for each Cluster or
 	// NodePool that has such pools.
 	Causes   []checkCause
@@ -77,6 +79,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 		VerdictLine: v.String(),
 		Next:        check.NextSteps(d, c.Style),
 		Guide:       v.Guide(),
+		PlanTable:   newPlanTable(d.Plan, c.Style.Limit),
 		Causes:      lists.Map(sections, func(s check.Section) checkCause { return checkCause{Title: s.Title(), Facts: s.Facts(c)} }),
 		Affected:    affectedRows(v.Impact),
 		Remarks:     check.OmissionTexts(d, c.Style),

@@ -16,8 +16,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/plantable"
 )
 
 // Merged combines the findings, notes and answers about Secrets of several reports.
@@ -25,6 +27,9 @@ type Merged struct {
 	document.Base
 	// Sources are the reports, in the order given.
 	Sources []Source
+
+	// Plan has the rows of the reports that have a plan.
+	Plan []poolplan.Row
 
 	// secrets are the answers of `explain secret/NAME`, which are not findings.
 	secrets []secretstate.Judgement
@@ -42,6 +47,7 @@ type input struct {
 	APIVersion   string           `json:"apiVersion"`
 	Kind         string           `json:"kind"`
 	Command      string           `json:"command"`
+	Plan         []poolplan.Row   `json:"plan"`
 	Findings     []document.Entry `json:"findings"`
 	NotEvaluated []document.Note  `json:"notEvaluated"`
 	Items        []struct {
@@ -78,6 +84,7 @@ func (m *Merged) Merge(data []byte, name string) error {
 		m.Result.Findings = append(m.Result.Findings, pool.Findings...)
 		m.Result.NotEvaluated = append(m.Result.NotEvaluated, pool.NotEvaluated...)
 	}
+	m.Plan = append(m.Plan, lists.Filter(in.Plan, func(row poolplan.Row) bool { return len(row.Effects) > 0 })...)
 	m.addSecrets(in.Secrets)
 	m.Summary.Objects += in.Summary.Objects + in.Summary.Pools
 	m.addRead(in.Summary.Read)
@@ -145,20 +152,33 @@ func (m *Merged) Seal() {
 	})
 	m.Result = model.Result{Findings: out, NotEvaluated: model.JoinNotEvaluated(m.Result.NotEvaluated)}
 	m.Recount()
+	m.Plan = distinctRows(m.Plan)
+	poolplan.Sort(m.Plan)
 }
 
-// Text returns the answers about Secrets, the findings and the notes as text.
+// distinctRows removes only rows that are equal in every field, as Seal does with findings.
+func distinctRows(plan []poolplan.Row) []poolplan.Row {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(plan, func(row poolplan.Row) bool {
+		key, err := json.Marshal(row)
+		isDuplicate := err == nil && seen[string(key)]
+		seen[string(key)] = true
+		return isDuplicate
+	})
+}
+
+// Text returns the plan, the answers about Secrets, the findings and the notes as text.
 func (m *Merged) Text(style display.Style) string {
 	findings := m.FindingsText(style)
-	if len(m.secrets) == 0 {
-		return findings
+	plan := &display.Page{Style: style}
+	for _, line := range plantable.Lines(m.Plan, style.Limit) {
+		plan.Line(plan.Wrap(display.Clean(line.String()), "", "  "))
 	}
-
-	secrets := (&explain.Explain{Secrets: m.secrets}).Text(style)
-	if findings == "" {
-		return secrets
+	secrets := ""
+	if len(m.secrets) > 0 {
+		secrets = (&explain.Explain{Secrets: m.secrets}).Text(style)
 	}
-	return secrets + "\n" + findings
+	return display.JoinNonEmpty("\n", plan.String(), secrets, findings)
 }
 
 // Names lists the objects with findings.
@@ -175,8 +195,9 @@ func (m *Merged) MarshalJSON() ([]byte, error) {
 	err := enc.Encode(struct {
 		document.Head
 		Sources []Source                `json:"sources"`
+		Plan    []poolplan.Row          `json:"plan,omitempty"`
 		Secrets []secretstate.Judgement `json:"secrets,omitempty"`
 		document.Tail
-	}{m.Head(), lists.NonNil(m.Sources), m.secrets, m.Tail()})
+	}{m.Head(), lists.NonNil(m.Sources), m.Plan, m.secrets, m.Tail()})
 	return b.Bytes(), err
 }

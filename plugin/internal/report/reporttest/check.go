@@ -14,6 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
@@ -44,6 +46,7 @@ func Blocked() *check.Check {
 
 	d := check.New("", nil, model.Result{})
 	d.Rollouts, d.NodePools = []rollout.Rollout{Pool("db", rollout.No), gpu, jobs, web}, []predict.Change{workers}
+	d.Plan = PlanOf(append(slices.Clone(d.Rollouts), *verdict.OfNodePool(workers).Rollout))
 	d.Approve = []string{"kubectl rollout-pin approve -f . --reason 'WHY'"}
 	d.Merge(gate.Evaluate(&gate.Input{
 		Limits: gate.Limits{NoRollout: true}, New: &model.Snapshot{},
@@ -51,6 +54,16 @@ func Blocked() *check.Check {
 	}))
 	d.Seal()
 	return d
+}
+
+// PlanOf returns the plan for pools that keep their size and the version v1.33.1.
+func PlanOf(pools []rollout.Rollout) []poolplan.Row {
+	plan := lists.FilterMap(pools, func(r rollout.Rollout) (poolplan.Row, bool) {
+		size := &poolplan.Size{Replicas: r.Machines}
+		return poolplan.RowOf(&r, poolplan.Facts{Size: poolplan.SizeChange{From: size, To: size}, Version: poolplan.VersionChange{From: "v1.33.1", To: "v1.33.1"}})
+	})
+	poolplan.Sort(plan)
+	return plan
 }
 
 // StatesCausesOnce checks a report of Blocked.

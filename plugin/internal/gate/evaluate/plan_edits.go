@@ -1,0 +1,150 @@
+package evaluate
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A pool that does not roll still gets a row if the definition of its machines changes. This file names those edits:
+//
+//	stay; only new machines get `instanceType`   the rules say that the running machines do not get the edit
+//	stay; changes `metadata.labels`              any other edit
+
+// withEdits adds the edits of a pool that replace no machine, and whether any edit is refused.
+func (p *planner) withEdits(facts poolplan.Facts, pool verdict.Pool, compared size.Comparison) poolplan.Facts {
+	r := pool.Rollout
+	definition := verdict.DefinitionOf(r)
+	parts := p.partsOf(r)
+	if !isInTopology(r) { // The verdicts of a topology's pools have all refusals.
+		facts.Refused = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool { return p.refused[ref] && p.edited[ref] })
+	}
+	if compared.Before.Object == nil || facts.Hosted {
+		return facts
+	}
+
+	for _, e := range r.IgnoredEdits {
+		if e.Until == provider.NewPool {
+			facts.NewPoolFields = append(facts.NewPoolFields, e.Path)
+		} else {
+			facts.NewMachineFields = append(facts.NewMachineFields, e.Path)
+		}
+	}
+	if r.How == gate.NewNodesOnly {
+		for _, e := range pool.NodePool().Effects {
+			if e.MayRoll {
+				facts.NewMachineFields = append(facts.NewMachineFields, lists.Map(e.Edits, func(edit wording.Edit) string { return edit.Path })...)
+			}
+		}
+	}
+	if r.Rolls == rollout.No {
+		facts.NewMachineFields = append(facts.NewMachineFields, p.unappliedEdits(r, parts)...)
+		facts.OtherFields = shortPaths(p.otherEdits(r, parts, compared))
+	}
+	facts.NewMachineFields, facts.NewPoolFields = shortPaths(facts.NewMachineFields), shortPaths(facts.NewPoolFields)
+	return facts
+}
+
+// partsOf returns the templates, the infrastructure and the bootstrap configuration of a standalone pool.
+func (p *planner) partsOf(r *rollout.Rollout) []model.Reference {
+	pool := p.mgmt.Latest(verdict.DefinitionOf(r))
+	if r.Group == "" || pool == nil {
+		return nil
+	}
+	return lists.Filter(manifest.References(pool), func(ref model.Reference) bool { return slices.Contains(r.Inputs, ref) })
+}
+
+// unappliedEdits names the edits of templates, Secrets and ConfigMaps that a machine reads only when it is created.
+func (p *planner) unappliedEdits(r *rollout.Rollout, parts []model.Reference) []string {
+	if len(p.unapplied) == 0 || r.Group == "" {
+		return nil
+	}
+	var edits []string
+	for _, ref := range append(parts, verdict.DefinitionOf(r)) {
+		isCopiedToMachines := kinds.IsTemplate(ref.GroupKind) || strings.HasPrefix(ref.Group, "bootstrap.")
+		if isCopiedToMachines && p.unapplied[ref] {
+			edits = append(edits, p.editedPaths(ref, "spec")...)
+		}
+		if o := p.mgmt.Latest(ref); o != nil {
+			for _, content := range lists.Filter(kinds.NodeContent(o), func(c model.Reference) bool { return p.unapplied[c] }) {
+				edits = append(edits, content.Kind+" "+content.Name)
+			}
+		}
+	}
+	return edits
+}
+
+// machineFields are the parts of a pool's own manifest that describe its machines.
+var machineFields = []string{
+	"spec.template", "spec.machineTemplate", "spec.kubeadmConfigSpec", "spec.agentConfig", "spec.serverConfig", "spec.controlPlaneConfig", "spec.k0sConfigSpec",
+	"spec.platform", "spec.config", "spec.tuningConfig", "spec.nodeLabels", "spec.taints",
+}
+
+// otherEdits names the edited fields of a pool's machines, apart from those that have a column of their own.
+func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compared size.Comparison) []string {
+	edits := lists.Map(r.Because, func(c rollout.Cause) string { return c.Path })
+	definition := verdict.DefinitionOf(r)
+	if entry := compared.After.Entry; isInTopology(r) && entry.Exists() && p.edited[definition] {
+		for _, key := range []string{"class", "failureDomain", "failureDomains", "metadata.labels", "taints"} {
+			if len(p.editedPaths(definition, entry.Path()+"."+key)) > 0 {
+				edits = append(edits, key)
+			}
+		}
+	} else if !isInTopology(r) {
+		edits = append(edits, p.editedPaths(definition, machineFields...)...)
+	}
+	for _, ref := range parts {
+		edits = append(edits, p.editedPaths(ref, "spec")...)
+	}
+	return slices.DeleteFunc(edits, func(path string) bool {
+		return strings.HasSuffix(path, ".version") || slices.Contains(compared.LimitPaths, path)
+	})
+}
+
+// editedPaths lists the changed fields of an object that are at or below some paths.
+func (p *planner) editedPaths(ref model.Reference, below ...string) []string {
+	if !p.edited[ref] {
+		return nil
+	}
+	fields, isKnown := p.fields[ref]
+	if old, changed := p.mgmt.Base.Find(ref), p.mgmt.Desired.Find(ref); !isKnown && old != nil && changed != nil {
+		if old.APIVersion == changed.APIVersion { // Otherwise, a field may only have moved.
+			fields = changedFields(old, changed)
+		}
+		p.fields[ref] = fields
+	}
+	return pathsBelow(fields, below...)
+}
+
+func pathsBelow(fields []field, below ...string) []string {
+	return lists.FilterMap(fields, func(f field) (string, bool) {
+		path := strings.TrimSuffix(strings.ReplaceAll(strings.Join(f.path, "."), ".*", "[]"), "[]")
+		if f.new.Present() {
+			path = f.new.Path()
+		}
+		return path, slices.ContainsFunc(below, func(parent string) bool {
+			rest, found := strings.CutPrefix(path, parent)
+			return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
+		})
+	})
+}
+
+// belowListOrMap matches the end of a path from its first list, or from a map whose keys the user chooses.
+var belowListOrMap = regexp.MustCompile(`\[.*|((?:[lL]abels|[aA]nnotations|[tT]ags|Args))\..*`)
+
+// shortPaths leaves out the keys that say little alone, as in files[2].content.
+func shortPaths(paths []string) []string {
+	return lists.Distinct(lists.Map(paths, func(path string) string { return belowListOrMap.ReplaceAllString(path, "$1") }))
+}

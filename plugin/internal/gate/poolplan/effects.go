@@ -1,0 +1,166 @@
+package poolplan
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+)
+
+// Facts are what the manifests and the findings say about a pool, beyond its verdict.
+type Facts struct {
+	Size    SizeChange
+	Version VersionChange
+	// Hosted is true for a control plane without machines.
+	Hosted bool
+	// DropsSize is true if the change removes the field replicas, so that its default shrinks the pool.
+	DropsSize bool
+	// MayShrink is true if the new size or maximum may be below the number of running machines.
+	MayShrink bool
+	// Refused is true if the edit of the pool or of one of its templates is refused.
+	Refused bool
+	// Unmanaged is true if the pool's manifest is removed, and the pool stays.
+	Unmanaged bool
+	// Withheld is true if the pool does not get the new version of its Cluster. Held says why.
+	Withheld bool
+	Held     string
+
+	// NewMachineFields are the edits that only new machines get, and NewPoolFields those that only a new pool would.
+	NewMachineFields, NewPoolFields []string
+	// OtherFields are the other edits of the machines' definition.
+	OtherFields []string
+}
+
+// RowOf returns the row of a pool, if the change touches it.
+func RowOf(r *rollout.Rollout, facts Facts) (row Row, isTouched bool) {
+	effects := slices.Concat(scaleDownEffects(r, facts), verdictEffects(r, facts))
+	if facts.Refused && r.Rolls != rollout.Refused {
+		effects = append(effects, Effect{Action: Refused})
+	}
+	if r.How != rollout.Deleted && !facts.Refused && r.Rolls != rollout.Refused {
+		effects = append(effects, quietEffects(r, facts)...)
+	}
+	if len(effects) == 0 {
+		isEdited := facts.Size.Changes || facts.Version.Changes || len(facts.OtherFields) > 0
+		if !isEdited && !facts.Withheld {
+			return Row{}, false
+		}
+		effects = []Effect{{Action: Stay, Fields: facts.OtherFields}}
+	}
+
+	row = Row{
+		Kind: r.Kind, Namespace: r.Namespace, Name: r.Name, Cluster: r.Cluster, Folder: r.Folder, Pool: r.Pool,
+		Size: facts.Size, Version: facts.Version, Effects: effects,
+		NeedsApproval: gate.NeedsApproval(*r) || r.GatedScaleDown != nil,
+	}
+	if first := effects[0].Action; first != Deleted && first != Refused {
+		row.Held = facts.Held
+	}
+	return row, true
+}
+
+// scaleDownEffects counts the machines that a lower size removes, as the verdict of the report does.
+func scaleDownEffects(r *rollout.Rollout, facts Facts) []Effect {
+	possible := []Effect{{Action: ScaledDown, Conditions: []Condition{Possibly}}}
+	switch gated := r.GatedScaleDown; {
+	case gated != nil && gated.From != nil && gated.To != nil && *gated.From > *gated.To:
+		return []Effect{{Action: ScaledDown, Machines: new(*gated.From - *gated.To)}}
+	case gated != nil && gated.To != nil && *gated.To == 0:
+		return []Effect{{Action: ScaledDown}}
+	case gated != nil:
+		return possible
+	case r.ScaledDown > 0:
+		return []Effect{{Action: ScaledDown, Machines: new(r.ScaledDown)}}
+	case facts.MayShrink && !facts.Refused:
+		return possible
+	}
+	return nil
+}
+
+// verdictEffects repeats the answer whether the pool rolls.
+func verdictEffects(r *rollout.Rollout, facts Facts) []Effect {
+	var effects []Effect
+	switch {
+	case r.How == gate.NewNodesOnly:
+	case r.Rolls == rollout.Refused:
+		return []Effect{{Action: Refused}}
+	case r.How == rollout.Deleted && r.Rolls != rollout.No:
+		return deletionEffects(r, facts)
+	case r.Rolls == rollout.Yes:
+		effects = append(effects, rolloutEffect(r))
+	case r.Rolls == rollout.Unknown:
+		effects = append(effects, Effect{Action: Unknown, Machines: r.Machines})
+	}
+	if !r.Due.IsZero() {
+		later := rolloutEffect(r)
+		later.Due = r.Due
+		effects = append(effects, later)
+	}
+	return effects
+}
+
+func deletionEffects(r *rollout.Rollout, facts Facts) []Effect {
+	if facts.DropsSize && r.Rolls == rollout.Yes {
+		return droppedSizeEffects(r.Machines, facts.Size)
+	}
+	deleted := Effect{Action: Deleted, Machines: r.Machines}
+	switch {
+	case r.Unpruned:
+		deleted.Conditions = []Condition{Unlikely}
+	case r.Rolls == rollout.Unknown:
+		deleted.Conditions = []Condition{Possibly}
+	}
+	return []Effect{deleted}
+}
+
+// droppedSizeEffects splits the machines that the verdict counts as deleted. If four become one, it counts three, or
+// all four if the change also replaces the last.
+func droppedSizeEffects(counted *int, size SizeChange) []Effect {
+	remaining := ptr.Deref(size.To.Replicas, 0)
+	if counted == nil || remaining == 0 || !ptr.Equal(counted, size.From.Replicas) {
+		return []Effect{{Action: ScaledDown, Machines: counted}}
+	}
+	return []Effect{{Action: ScaledDown, Machines: new(*counted - remaining)}, {Action: Replaced, Machines: &remaining}}
+}
+
+func rolloutEffect(r *rollout.Rollout) Effect {
+	e := Effect{Action: Replaced, Machines: r.Machines}
+	switch r.How {
+	case rollout.InPlace:
+		e.Action = UpdatedInPlace
+	case rollout.OnDelete:
+		e.Conditions = append(e.Conditions, OnDelete)
+	case rollout.ReplaceUnlessUpdated:
+		e.Conditions = append(e.Conditions, UnlessUpdated)
+	}
+	if r.UnderWay {
+		e.Conditions = append(e.Conditions, UnderWay)
+	}
+	if r.Stuck {
+		e.Conditions = append(e.Conditions, Stuck)
+	}
+	return e
+}
+
+// quietEffects are those that the verdict of a report does not mention.
+func quietEffects(r *rollout.Rollout, facts Facts) []Effect {
+	switch {
+	case facts.Unmanaged:
+		return []Effect{{Action: Stay, Conditions: []Condition{Unmanaged}}}
+	case r.New && r.Rolls == rollout.No:
+		return []Effect{{Action: Created}}
+	case facts.Hosted && facts.Version.Changes && !r.Replaces():
+		return []Effect{{Action: UpgradedByProvider}}
+	}
+
+	var effects []Effect
+	if len(facts.NewMachineFields) > 0 || r.How == gate.NewNodesOnly {
+		effects = append(effects, Effect{Action: NewMachinesOnly, Fields: facts.NewMachineFields})
+	}
+	if len(facts.NewPoolFields) > 0 {
+		effects = append(effects, Effect{Action: NewMachinesOnly, Conditions: []Condition{InNewPool}, Fields: facts.NewPoolFields})
+	}
+	return effects
+}
