@@ -61,7 +61,7 @@ func reportingRuns(c testCase) []run {
 	return runs
 }
 
-// printReports gets both formats from one run. Bad input gives none.
+// printReports gets both formats from one run, to which it applies the law of the plan. Bad input gives none.
 func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	file := filepath.Join(t.TempDir(), "report.md")
 	command := prepareRun(t, dir, c, r)
@@ -86,6 +86,13 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 		return nil
 	}
 	require.NoError(t, err, "%s", a.Stderr)
+	if r.Args[0] == "check" {
+		planned := readPlannedChange(t, file+".json", string(markdown))
+		if c.Git && slices.Contains(r.Args, "--base-ref") && len(r.First) == 0 {
+			planned.edited = editedPools(t, dir)
+		}
+		assert.Empty(t, planned.findPlanBreach(), "%s\n%s", strings.Join(r.Args, " "), markdown)
+	}
 	return lists.Map([][]byte{a.Stdout, markdown}, func(body []byte) printedReport {
 		report := readText(string(body), string(a.Stderr))
 		report.command, report.exitCode = r.Args[0], a.Code
@@ -209,8 +216,8 @@ var invariants = []struct {
 		},
 	},
 	{
-		name:       "the comment of check has no table with more than two columns",
-		findBreach: findPattern(`(?s)\A### rollout-pin check.*\n\|---\|---\|---`),
+		name:       "the comment of check has no table with more than two columns, apart from the plan",
+		findBreach: findWideTable,
 		examples:   []printedReport{{body: "### rollout-pin check\n\n| a | b | c |\n|---|---|---|\n"}},
 	},
 	{
@@ -275,6 +282,15 @@ func TestInvariantsFindTheirExamples(t *testing.T) {
 			}
 		})
 	}
+}
+
+var (
+	wideTable  = regexp.MustCompile(`(?s)\A### rollout-pin check.*\n\|---\|---\|---`)
+	headOfPlan = regexp.MustCompile(`\| Running machines \|\n[|-]+`)
+)
+
+func findWideTable(r printedReport) string {
+	return wideTable.FindString(headOfPlan.ReplaceAllString(r.body, ""))
 }
 
 func findPattern(pattern string) func(printedReport) string {

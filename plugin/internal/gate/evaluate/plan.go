@@ -21,10 +21,13 @@ import (
 
 // buildPlan returns a row for each pool that the change touches. The verdicts must be final.
 func buildPlan(final *Verdicts, mgmtResults []mgmtResult, changes []Change, now time.Time) []poolplan.Row {
-	edited := map[model.Reference]bool{}
+	edited := editedObjects{all: map[model.Reference]bool{}, unevaluated: map[model.Reference]bool{}}
 	for _, c := range changes {
 		if c.object != nil {
-			edited[c.object.Reference()] = true
+			edited.all[c.object.Reference()] = true
+			if c.Disposition == Unaccounted {
+				edited.unevaluated[c.object.Reference()] = true
+			}
 		}
 	}
 	planners := lists.Map(mgmtResults, func(evaluated mgmtResult) *planner { return newPlanner(evaluated, edited, now) })
@@ -46,9 +49,15 @@ func buildPlan(final *Verdicts, mgmtResults []mgmtResult, changes []Change, now 
 			rows = append(rows, rowsWithoutVerdict(c, final.Findings, now)...)
 		}
 	}
+	if slices.ContainsFunc(changes, func(c Change) bool { return c.Disposition == Unaccounted }) {
+		poolplan.Qualify(rows)
+	}
 	poolplan.Sort(rows)
 	return rows
 }
+
+// editedObjects are those that change in any management cluster. The effect of the unevaluated ones is unknown.
+type editedObjects struct{ all, unevaluated map[model.Reference]bool }
 
 // indexPlanners returns a function that finds the management cluster of a pool. A pool has a folder only if several
 // management clusters have its name.
@@ -76,11 +85,10 @@ func indexPlanners(planners []*planner, mgmtResults []mgmtResult) func(verdict.P
 
 // planner collects the facts about the pools of one management cluster.
 type planner struct {
-	mgmt  management.Cluster
-	sizes *size.Reader
-	now   time.Time
-	// edited has the objects that change in any management cluster.
-	edited map[model.Reference]bool
+	mgmt   management.Cluster
+	sizes  *size.Reader
+	now    time.Time
+	edited editedObjects
 	// refused has the objects whose edit a webhook or a controller refuses.
 	refused map[model.Reference]bool
 	// unapplied has the objects whose edit, by a finding, does not reach the running machines.
@@ -92,7 +100,7 @@ type planner struct {
 	upgrades map[model.Reference]map[topologyPool]plannedVersion
 }
 
-func newPlanner(evaluated mgmtResult, edited map[model.Reference]bool, now time.Time) *planner {
+func newPlanner(evaluated mgmtResult, edited editedObjects, now time.Time) *planner {
 	p := &planner{
 		mgmt: evaluated.mgmt, sizes: size.NewReader(evaluated.mgmt), now: now, edited: edited,
 		refused: map[model.Reference]bool{}, unapplied: map[model.Reference]bool{}, topologies: map[model.Reference]upgrade.Judged{},
@@ -142,15 +150,15 @@ func (p *planner) rowOf(pool verdict.Pool) (row poolplan.Row, isTouched bool) {
 	}
 	facts = p.withEdits(facts, pool, compared)
 
-	isRemoved := r.How == rollout.Deleted && !compared.DropsSize
+	isRemoved := r.How == rollout.Deleted && !compared.DropsSize && r.GatedScaleDown == nil
 	switch {
 	case isRemoved:
 		facts.Size = poolplan.SizeChange{From: cmp.Or(facts.Size.From, facts.Size.To)}
 		facts.Version = poolplan.VersionChange{From: cmp.Or(facts.Version.From, facts.Version.To)}
-	case compared.Before.Object == nil:
-		facts.Version = poolplan.VersionChange{To: facts.Version.To}
 	case last == nil:
 		facts.Size.To = &poolplan.Size{Replicas: r.Machines}
+	case compared.Before.Object == nil:
+		facts.Version = poolplan.VersionChange{To: facts.Version.To}
 	}
 	if facts.Hosted { // Its replicas are pods.
 		facts.Size = poolplan.SizeChange{}

@@ -29,7 +29,10 @@ func (p *planner) withEdits(facts poolplan.Facts, pool verdict.Pool, compared si
 	definition := verdict.DefinitionOf(r)
 	parts := p.partsOf(r)
 	if !isInTopology(r) { // The verdicts of a topology's pools have all refusals.
-		facts.Refused = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool { return p.refused[ref] && p.edited[ref] })
+		facts.Refused = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool { return p.refused[ref] && p.edited.all[ref] })
+		facts.Unevaluated = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool {
+			return p.edited.unevaluated[ref] && !p.mgmt.IsUnaffected(ref)
+		})
 	}
 	if compared.Before.Object == nil || facts.Hosted {
 		return facts
@@ -96,7 +99,7 @@ var machineFields = []string{
 func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compared size.Comparison) []string {
 	edits := lists.Map(r.Because, func(c rollout.Cause) string { return c.Path })
 	definition := verdict.DefinitionOf(r)
-	if entry := compared.After.Entry; isInTopology(r) && entry.Exists() && p.edited[definition] {
+	if entry := compared.After.Entry; isInTopology(r) && entry.Exists() && p.edited.all[definition] {
 		for _, key := range []string{"class", "failureDomain", "failureDomains", "metadata.labels", "taints"} {
 			if len(p.editedPaths(definition, entry.Path()+"."+key)) > 0 {
 				edits = append(edits, key)
@@ -115,7 +118,7 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 
 // editedPaths lists the changed fields of an object that are at or below some paths.
 func (p *planner) editedPaths(ref model.Reference, below ...string) []string {
-	if !p.edited[ref] {
+	if !p.edited.all[ref] {
 		return nil
 	}
 	fields, isKnown := p.fields[ref]

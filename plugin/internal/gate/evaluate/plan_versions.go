@@ -147,7 +147,9 @@ func plannedVersions(c upgrade.Judged) map[topologyPool]plannedVersion {
 			version = stay.Version.String()
 		}
 		why := "the pool is pinned"
-		if stay.Why != "pinned" {
+		if stay.Uncertain {
+			why += ", but Cluster API may ignore the pin"
+		} else if stay.Why != "pinned" {
 			why = "the annotation " + path.Base(stay.Why) + " holds back its upgrade"
 		}
 		out[topologyPool(stay.Pool)] = plannedVersion{version: poolplan.VersionChange{From: version, To: version}, held: why, isWithheld: true}

@@ -56,6 +56,7 @@ func hostedClusterRows(c Change, findings []model.Finding, now time.Time) []pool
 	}
 	r := &rollout.Rollout{Kind: changed.Kind, Namespace: changed.Namespace, Name: changed.Name, Cluster: changed.Name, Rolls: rollout.No, New: old == nil}
 	facts := poolplan.Facts{Hosted: true, Held: pauseText(poolspec.PausedUntil(changed, now))}
+	facts.Unevaluated = c.Disposition == Unaccounted // An upgrade may replace Karpenter's nodes, for example.
 	facts.Version = compareVersions(writtenVersionOf(old), writtenVersionOf(changed))
 	facts.Version.Changes = facts.Version.Changes && old != nil
 	if facts.Version.Changes || r.New {
@@ -68,9 +69,6 @@ func hostedClusterRows(c Change, findings []model.Finding, now time.Time) []pool
 	row, isTouched := poolplan.RowOf(r, facts)
 	if !isTouched {
 		return nil
-	}
-	if c.Disposition == Unaccounted { // An upgrade may replace Karpenter's nodes, for example.
-		row.Effects = slices.Insert(row.Effects, 0, poolplan.Effect{Action: poolplan.Unknown})
 	}
 	return []poolplan.Row{row}
 }

@@ -21,6 +21,8 @@ type Facts struct {
 	MayShrink bool
 	// Refused is true if the edit of the pool or of one of its templates is refused.
 	Refused bool
+	// Unevaluated is true if the gate does not know the effect of an edit of the pool, or of an object that it refers to.
+	Unevaluated bool
 	// Unmanaged is true if the pool's manifest is removed, and the pool stays.
 	Unmanaged bool
 	// Withheld is true if the pool does not get the new version of its Cluster. Held says why.
@@ -119,10 +121,12 @@ func deletionEffects(r *rollout.Rollout, facts Facts) []Effect {
 // all four if the change also replaces the last.
 func droppedSizeEffects(counted *int, size SizeChange) []Effect {
 	remaining := ptr.Deref(size.To.Replicas, 0)
+	scaledDown := Effect{Action: ScaledDown, Machines: counted, Conditions: []Condition{ByDefault}}
 	if counted == nil || remaining == 0 || !ptr.Equal(counted, size.From.Replicas) {
-		return []Effect{{Action: ScaledDown, Machines: counted}}
+		return []Effect{scaledDown}
 	}
-	return []Effect{{Action: ScaledDown, Machines: new(*counted - remaining)}, {Action: Replaced, Machines: &remaining}}
+	scaledDown.Machines = new(*counted - remaining)
+	return []Effect{scaledDown, {Action: Replaced, Machines: &remaining}}
 }
 
 func rolloutEffect(r *rollout.Rollout) Effect {
@@ -151,11 +155,15 @@ func quietEffects(r *rollout.Rollout, facts Facts) []Effect {
 		return []Effect{{Action: Stay, Conditions: []Condition{Unmanaged}}}
 	case r.New && r.Rolls == rollout.No:
 		return []Effect{{Action: Created}}
-	case facts.Hosted && facts.Version.Changes && !r.Replaces():
-		return []Effect{{Action: UpgradedByProvider}}
 	}
 
 	var effects []Effect
+	if facts.Unevaluated && r.Rolls == rollout.No {
+		effects = append(effects, Effect{Action: Unknown, Conditions: []Condition{Unevaluated}})
+	}
+	if facts.Hosted && facts.Version.Changes && !r.Replaces() {
+		effects = append(effects, Effect{Action: UpgradedByProvider})
+	}
 	if len(facts.NewMachineFields) > 0 || r.How == gate.NewNodesOnly {
 		effects = append(effects, Effect{Action: NewMachinesOnly, Fields: facts.NewMachineFields})
 	}
@@ -163,4 +171,13 @@ func quietEffects(r *rollout.Rollout, facts Facts) []Effect {
 		effects = append(effects, Effect{Action: NewMachinesOnly, Conditions: []Condition{InNewPool}, Fields: facts.NewPoolFields})
 	}
 	return effects
+}
+
+// Qualify limits each statement that machines stay, for a change of which some part was not evaluated.
+func Qualify(rows []Row) {
+	for _, row := range rows {
+		if first := &row.Effects[0]; first.Action == Stay || first.Action == NewMachinesOnly {
+			first.Conditions = append(first.Conditions, Unevaluated)
+		}
+	}
 }

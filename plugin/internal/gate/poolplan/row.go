@@ -94,6 +94,10 @@ const (
 	UnderWay Condition = "underWay"
 	// Stuck means that the rollout can never create a machine.
 	Stuck Condition = "stuck"
+	// Unevaluated means that no rule evaluated some part of the change, which may affect the pool.
+	Unevaluated Condition = "unevaluated"
+	// ByDefault means that the field replicas is removed, and its default is lower.
+	ByDefault Condition = "byDefault"
 	// InNewPool means that even the new machines of this pool do not get the edit.
 	InNewPool Condition = "inNewPool"
 	// Unmanaged means that the pool stays in the cluster, although its manifest is removed.

@@ -30,7 +30,7 @@ const (
 )
 
 // writeCheck writes the report of `check` as the body of a pull request comment. Reviewers read that on phones
-// too, so it has lists instead of wide tables, and whatever does not block the change comes after "Next". Only
+// too, so its only table is the plan, and whatever does not block the change comes after "Next". Only
 // the warnings come earlier if "Next" has a command that approves the change, since a reader may stop there.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)

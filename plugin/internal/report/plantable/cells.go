@@ -129,6 +129,9 @@ func stayText(r *poolplan.Row) string {
 	if from := r.Size.From; from != nil && ptr.Deref(from.Replicas, -1) == 0 && ptr.Deref(from.Max, 0) == 0 {
 		return "none"
 	}
+	if len(r.Effects) > 0 && r.Effects[0].Has(poolplan.Unevaluated) {
+		return "stay as far as is known"
+	}
 	return "stay"
 }
 
@@ -168,6 +171,8 @@ func deletionCell(r *poolplan.Row, e poolplan.Effect) Cell {
 	switch {
 	case e.Has(poolplan.Unlikely):
 		return plain("most likely left running")
+	case e.Has(poolplan.Possibly) && r.Has(poolplan.ScaledDown):
+		return strong("the pool may be deleted")
 	case e.Has(poolplan.Possibly):
 		return strong("may be deleted")
 	case stayText(r) == "none":
