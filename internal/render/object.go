@@ -57,12 +57,20 @@ func (o *Object) Files() []string {
 // knows the secrets, gets the same text as CI, which does not.
 func (o *Object) Public(v model.Value, except ...string) string {
 	isHidden := func(p model.Placeholder) bool { return p.Secret || LacksValue(p) }
-	hidden := lists.Filter(o.Placeholders, isHidden)
-	if len(hidden) == 0 || !v.Present() {
+	return o.withVariablesAsWritten(lists.Filter(o.Placeholders, isHidden), v, except...)
+}
+
+// AsWritten serializes the object as it was before any variable was substituted.
+func (o *Object) AsWritten() string {
+	return o.withVariablesAsWritten(lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Name != "" }), o.Value)
+}
+
+func (o *Object) withVariablesAsWritten(variables []model.Placeholder, v model.Value, except ...string) string {
+	if len(variables) == 0 || !v.Present() {
 		return manifest.Canonical(v, except...)
 	}
 	restored := model.EditedCopy(o.Object, func(root *yaml.Node) {
-		for _, p := range lists.Filter(hidden, func(p model.Placeholder) bool { return p.Field != "" }) {
+		for _, p := range lists.Filter(variables, func(p model.Placeholder) bool { return p.Field != "" }) {
 			manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
 		}
 	})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -220,11 +221,27 @@ func (u *Unit) IsWithin(other *Unit) bool {
 	return false
 }
 
-// ReadsFolderOf reports whether u reads a file in or below the folder of a discovered chart or kustomization.
-func ReadsFolderOf(u, discovered *Unit) bool {
+// InputFilesInOwnFolder lists the inputs of a discovered chart or kustomization that lie in or below its folder.
+func (u *Unit) InputFilesInOwnFolder() []string {
+	if u.node == nil {
+		return nil
+	}
+	dir := path.Dir(u.node.candidate.File)
+	return lists.Map(lists.Filter(u.node.inputFiles, func(name string) bool { return revision.Within(name, dir) }), u.node.Graph.Display)
+}
+
+// ReadsKustomizationAbove reports whether u reads a kustomization in a folder above that of a discovered one.
+func ReadsKustomizationAbove(u, discovered *Unit) bool {
 	if u.node == nil || discovered.node == nil {
 		return false
 	}
 	dir := path.Dir(discovered.node.candidate.File)
-	return slices.ContainsFunc(u.node.inputFiles, func(name string) bool { return revision.Within(name, dir) })
+	return slices.ContainsFunc(u.node.inputFiles, func(name string) bool {
+		return kustomize.IsFile(name) && path.Dir(name) != dir && revision.Within(dir, path.Dir(name))
+	})
+}
+
+// HasRootAbove reports whether the folder that names the management cluster of u contains a discovered kustomization.
+func HasRootAbove(u, discovered *Unit) bool {
+	return u.node != nil && discovered.node != nil && revision.Within(discovered.node.candidate.File, u.node.Graph.managementClusterPath(u.node))
 }

@@ -14,7 +14,7 @@
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
 //     a head object is no longer delivered; package apply says whether that deletes it. If a name
 //     has several definitions, each is paired with its other side (definitions.go, users.go).
-//  5. The entries of a kustomization that only repeats what Flux or Argo CD delivers are marked (listings.go).
+//  5. The entries of a kustomization that only repeats what others deliver are marked (listings.go).
 //
 // A unit belongs to the folder of the Flux installation or root unit above it. folders.go has the rules
 // that make folders separate targets.

@@ -82,8 +82,10 @@ type Unit struct {
 	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
 	// delivers them on the other side. An example is a folder that the change takes out of `resources`.
 	Undelivered bool
-	// IsListing is true for a kustomization that only repeats what Flux or Argo CD delivers; see listings.go.
+	// IsListing is true for a kustomization that only repeats what others deliver; see listings.go.
 	IsListing bool
+	// CopyOf is set for a Flux or Argo CD object below a listing. It is the same object where it is really delivered.
+	CopyOf *Unit
 	// Bundle names the Rancher Fleet bundle that contains a unit without a definition.
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.

@@ -70,6 +70,127 @@ func TestAKustomizationThatOnlyListsDeliveredFoldersIsLeftOut(t *testing.T) {
 	}
 }
 
+// spareBelowRoot has a kustomization that repeats a Flux Kustomization of the root above it. No Flux object applies either.
+var spareBelowRoot = edits{
+	"mgmt/north/kustomization.yaml":               listing("clusters/sync.yaml", "account.yaml"),
+	"mgmt/north/account.yaml":                     account,
+	"mgmt/north/clusters/kustomization.yaml":      listing("sync.yaml"),
+	"mgmt/north/clusters/sync.yaml":               shopSync(""),
+	"mgmt/north/clusters/shop/kustomization.yaml": listing("pool.yaml"),
+	shopPool: poolAt("v1.32.0"),
+}
+
+const (
+	shopPool  = "mgmt/north/clusters/shop/pool.yaml"
+	northRoot = "mgmt/north/kustomization.yaml"
+	spareList = "mgmt/north/clusters/kustomization.yaml"
+)
+
+func shopSync(more string) string { return fluxUnit("shop", "./mgmt/north/clusters/shop", more) }
+
+func TestASpareKustomizationIsNoManagementCluster(t *testing.T) {
+	const (
+		countedTwice = "rolls 6 machines in 2 pools"
+		setsVersion  = "patches:\n- target: {kind: Kustomization, name: shop}\n  patch: |\n" +
+			`    [{"op": "add", "path": "/spec/patches", "value": [{"target": {"kind": "MachineDeployment"},` +
+			` "patch": "[{\"op\": \"replace\", \"path\": \"/spec/template/spec/version\", \"value\": \"v1.32.0\"}]"}]}]` + "\n"
+		substitutes = "  postBuild: {substitute: {ZONE: eu-1a}}\n"
+	)
+	zonedPool := func(version string) string { return strings.TrimSuffix(poolAt(version), "a\n") + "${ZONE}\n" }
+	withVariable := edits{spareList: listing("shop"), "mgmt/north/clusters/sync.yaml": shopSync(substitutes), shopPool: zonedPool("v1.32.0")}
+	shopIsRaised, zonedIsRaised := edits{shopPool: poolAt("v1.32.5")}, edits{shopPool: zonedPool("v1.32.5")}
+
+	for _, tc := range []struct {
+		name         string
+		base, change edits
+		code         int
+		verdict      string
+	}{
+		{name: "it repeats a Flux object of the root", change: shopIsRaised, code: 1, verdict: poolRolls},
+		{
+			name:   "Flux applies the root",
+			base:   edits{northRoot: listing("clusters/sync.yaml", "self.yaml"), "mgmt/north/self.yaml": fluxUnit("flux-system", "./mgmt/north", "")},
+			change: shopIsRaised, code: 1, verdict: poolRolls,
+		},
+		{name: "it lists a folder with variables", base: withVariable, change: zonedIsRaised, code: 1, verdict: poolRolls},
+		{name: "it is removed", change: edits{spareList: ""}, verdict: nothingRolls},
+
+		{
+			name:   "a sibling cluster borrows its file",
+			base:   edits{northRoot: listing("account.yaml"), "mgmt/south/kustomization.yaml": listing("../north/clusters/sync.yaml")},
+			change: shopIsRaised, code: 1, verdict: countedTwice,
+		},
+		{
+			name: "the Flux object of a sibling cluster applies its subfolder",
+			base: edits{
+				northRoot: "", spareList: listing("flux"), "mgmt/north/clusters/sync.yaml": "",
+				"mgmt/north/clusters/flux/kustomization.yaml": listing("sync.yaml"),
+				"mgmt/north/clusters/flux/sync.yaml":          shopSync(""),
+				"mgmt/south/kustomization.yaml":               listing("borrow.yaml"),
+				"mgmt/south/borrow.yaml":                      fluxUnit("borrowed", "./mgmt/north/clusters/flux", ""),
+			},
+			change: shopIsRaised, code: 1, verdict: countedTwice,
+		},
+		{name: "it sets a namespace", base: edits{spareList: listing("sync.yaml") + "namespace: standby\n"}, change: shopIsRaised, code: 1, verdict: "rolls "},
+		{
+			name: "the root patches the edit away", base: edits{northRoot: listing("clusters/sync.yaml") + setsVersion},
+			change: shopIsRaised, code: 1, verdict: poolRolls,
+		},
+		{
+			name: "the change gives it a patch", base: shopIsRaised,
+			change: edits{spareList: listing("sync.yaml") + setsVersion}, code: 1, verdict: "rolls 3 machines",
+		},
+		{
+			name:   "Flux patches the edit away beside a variable",
+			base:   withVariable.and(edits{"mgmt/north/clusters/sync.yaml": shopSync(substitutes + patchedVersion)}),
+			change: zonedIsRaised, code: 1, verdict: poolRolls,
+		},
+		{
+			name:   "it sets a namespace beside a variable",
+			base:   withVariable.and(edits{spareList: listing("shop") + "namespace: standby\n"}),
+			change: zonedIsRaised, code: 1, verdict: countedTwice,
+		},
+		{
+			name:   "it drops a Flux object, and the root above may be the spare one",
+			base:   edits{northRoot: listing("clusters/sync.yaml", "clusters/other.yaml"), spareList: listing("sync.yaml", "other.yaml"), "mgmt/north/clusters/other.yaml": fluxUnit("other", "./other", ""), "other/account.yaml": account},
+			change: edits{spareList: listing("other.yaml")}, code: 1, verdict: "delete",
+		},
+		{
+			name:   "it has a further object beside the pools",
+			base:   edits{spareList: listing("sync.yaml", "own.yaml"), "mgmt/north/clusters/own.yaml": strings.ReplaceAll(account, "viewer", "own")},
+			change: shopIsRaised, code: 1, verdict: countedTwice,
+		},
+		{name: "the root drops the Flux object", change: edits{northRoot: listing("account.yaml")}, code: 1, verdict: "delete"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			enterHistory(t, spareBelowRoot.and(tc.base))
+			tc.change.write(t)
+			gateBothWays(t, tc.code, tc.verdict)
+		})
+	}
+}
+
+func TestAReleaseInASpareKustomizationNeedsOneApproval(t *testing.T) {
+	const release = "mgmt/north/tools/dns/release.yaml"
+	enterHistory(t, spareBelowRoot.and(edits{
+		northRoot:                                 listing("clusters/sync.yaml", "tools/sync.yaml"),
+		"mgmt/north/tools/sync.yaml":              fluxUnit("dns", "./mgmt/north/tools/dns", ""),
+		"mgmt/north/tools/kustomization.yaml":     listing("dns", "account.yaml"),
+		"mgmt/north/tools/account.yaml":           strings.ReplaceAll(account, "viewer", "forgotten"),
+		"mgmt/north/tools/dns/kustomization.yaml": listing("release.yaml"),
+		release: releaseOfRemoteChart("dns", ""),
+	}))
+	edits{release: withNextChart(releaseOfRemoteChart("dns", ""))}.write(t)
+	assert.NotContains(t, gateBothWays(t, 1, "HelmRelease tools/dns could not be evaluated"), "2 findings")
+
+	approved := program.Run(t, "approve", "-f", ".", "--base-ref", "HEAD", "HelmRelease/tools/dns", "--reason", "it is an add-on")
+	require.Zero(t, approved.Code, approved.Stderr)
+	files, err := filepath.Glob("rollout-approvals/*")
+	require.NoError(t, err)
+	assert.Len(t, files, 1)
+	gateBothWays(t, 0, "approved")
+}
+
 func TestAListedPoolNeedsOneApproval(t *testing.T) {
 	enterHistory(t, listedSites)
 	northIsRaised.write(t)

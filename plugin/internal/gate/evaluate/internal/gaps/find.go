@@ -28,7 +28,24 @@ func Find(change *pipeline.Change, classEdits []ClassEdit, machineKinds kinds.Se
 	f.collectFromHead()
 	f.collectFromBase()
 	f.collectFromIntermediateStates()
-	return f.found, f.buildErr
+	return withoutCopiesOfListings(f.found), f.buildErr
+}
+
+// withoutCopiesOfListings omits the gaps below a listing that the delivered unit has too. A gap that blocks is omitted
+// only if the original blocks.
+func withoutCopiesOfListings(found []Gap) []Gap {
+	if !slices.ContainsFunc(found, func(g Gap) bool { return g.Unit.CopyOf != nil }) {
+		return found
+	}
+	byUnit := map[*target.Unit][]Gap{}
+	for _, g := range found {
+		byUnit[g.Unit] = append(byUnit[g.Unit], g)
+	}
+	return slices.DeleteFunc(found, func(g Gap) bool {
+		return slices.ContainsFunc(byUnit[g.Unit.CopyOf], func(original Gap) bool {
+			return original.Reason == g.Reason && original.Detail == g.Detail && (original.Blocks() || !g.Blocks())
+		})
+	})
 }
 
 // finder collects the gaps of one change. Its function fields compute their results when first
