@@ -48,6 +48,8 @@ type Output struct {
 	// ChartFiles has a digest of each file that decides the output of a chart, by its path in the chart.
 	// It is nil for other renderers, and is no part of the fingerprint.
 	ChartFiles map[string]string `json:"-"`
+	// ChartSources has the texts of those files, by the same paths. They show where a hidden value is written.
+	ChartSources map[string]SourceFile `json:"-"`
 
 	// hasFiles is true if the renders were searched for other files.
 	hasFiles bool

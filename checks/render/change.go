@@ -26,6 +26,8 @@ type Change struct {
 	ToKind   Kind `json:"toKind,omitempty"`
 	// Secret is true if the values are left out because they are, or may be, secret.
 	Secret bool `json:"secret,omitempty"`
+	// Source says where a chart writes a value that is left out. It is nil for other changes.
+	Source *Source `json:"source,omitempty"`
 	// OnlyWhiteSpace is true if the old and the new text have the same words.
 	OnlyWhiteSpace bool `json:"-"`
 	// HidesDocument is true if a hidden value is itself a YAML or JSON document, whose fields --open-embedded
@@ -51,6 +53,7 @@ func Diff(base, head []Output) []Change {
 		setChangeFiles(changes, before, after)
 		out = append(out, changes...)
 	}
+	setSources(out, base, head)
 	return out
 }
 

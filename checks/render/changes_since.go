@@ -9,7 +9,11 @@ import (
 // ChangesSince lists how the rendered output s differs from an earlier one. If base has its documents, each change
 // is a field, such as /spec/hostname of NodeConfig/worker. A base from a RenderPin file has only a digest of
 // each document, so each change is then a whole document.
-func (s *Side) ChangesSince(base *Side) []Change { return s.changesSince(base, withValues) }
+func (s *Side) ChangesSince(base *Side) []Change {
+	changes := s.changesSince(base, withValues)
+	setSources(changes, base.Outputs, s.Outputs)
+	return changes
+}
 
 func (s *Side) changesSince(base *Side, level detailLevel) []Change {
 	if base.Digests.Documents == nil {

@@ -61,7 +61,13 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 	for i, name := range unused {
 		unused[i] = tree.displayPath(name)
 	}
-	return rendered{cases: cases, unusedTemplates: unused, chartFiles: chartFileDigests(chart, filepath.Join(tree.prefix, spec.Chart.Path))}, nil
+	chartDir := filepath.Join(tree.prefix, spec.Chart.Path)
+	texts := chartFileTexts(chart, chartDir)
+	sources := make(map[string]render.SourceFile, len(texts))
+	for name, text := range texts {
+		sources[name] = render.SourceFile{Path: tree.displayPath(filepath.Join(chartDir, name)), Text: text}
+	}
+	return rendered{cases: cases, unusedTemplates: unused, chartFiles: chartFileDigests(texts), chartSources: sources}, nil
 }
 
 // missingDependencyError is the failure to get a remote chart.

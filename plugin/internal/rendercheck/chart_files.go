@@ -14,11 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
 
-// chartFileDigests returns a digest of each file that decides what a chart renders: its templates and
+// chartFileTexts returns the text of each file that decides what a chart renders: its templates and
 // those of its dependencies, its default values, and the files that templates may read with .Files.
 // The keys are relative to dir, the chart's folder, so that they are the same in another checkout.
-func chartFileDigests(chart *helm.Chart, dir string) map[string]string {
-	digests := map[string]string{}
+func chartFileTexts(chart *helm.Chart, dir string) map[string]string {
+	texts := map[string]string{}
 	filePatterns := []string{"files"} // the conventional folder, for paths that a template computes
 	for name, text := range chart.Templates() {
 		if path.Base(name) == "NOTES.txt" {
@@ -27,21 +27,36 @@ func chartFileDigests(chart *helm.Chart, dir string) map[string]string {
 		if relative, err := filepath.Rel(dir, name); err == nil {
 			name = filepath.ToSlash(relative)
 		}
-		digests[name] = textDigest([]byte(text))
+		texts[name] = text
 		for _, match := range filesCall.FindAllStringSubmatch(text, -1) {
 			filePatterns = append(filePatterns, match[1])
 		}
 	}
 
 	for _, name := range chart.FileNames() {
-		switch data, _ := chart.File(name); {
-		case path.Base(name) == "values.yaml" && (name == "values.yaml" || strings.HasPrefix(name, "charts/")):
-			digests[name] = textDigest(canonicalValues(data))
-		case startsWithAny(name, filePatterns):
-			digests[name] = textDigest(data)
+		if isDefaultValues(name) || startsWithAny(name, filePatterns) {
+			data, _ := chart.File(name)
+			texts[name] = string(data)
 		}
 	}
+	return texts
+}
+
+func chartFileDigests(texts map[string]string) map[string]string {
+	digests := make(map[string]string, len(texts))
+	for name, text := range texts {
+		data := []byte(text)
+		if isDefaultValues(name) {
+			data = canonicalValues(data)
+		}
+		digests[name] = textDigest(data)
+	}
 	return digests
+}
+
+// isDefaultValues is true for the values.yaml of a chart or of a dependency.
+func isDefaultValues(name string) bool {
+	return dependencyFolder.ReplaceAllString(name, "") == "values.yaml"
 }
 
 var (

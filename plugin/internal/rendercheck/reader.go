@@ -57,7 +57,7 @@ func (r Reader) PinnedSide(ctx context.Context, name string, pin *render.Pin) (*
 
 	outputs := lists.Map(out.cases, func(c render.Case) render.Output {
 		output := c.Merge(r.Options(pin.Options()))
-		output.ChartFiles = out.chartFiles
+		output.ChartFiles, output.ChartSources = out.chartFiles, out.chartSources
 		return output
 	})
 	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
@@ -124,6 +124,8 @@ type rendered struct {
 	unusedTemplates []string
 	// chartFiles has the digests of a chart's files, by path.
 	chartFiles map[string]string
+	// chartSources has their texts.
+	chartSources map[string]render.SourceFile
 }
 
 func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) (rendered, error) {

@@ -141,6 +141,9 @@ func changeText(c rendering.Change, wide bool) string {
 	if values := valueText(c, wide); values != "" {
 		out += "  " + values
 	}
+	if c.Source != nil {
+		out += "  from " + display.Clean(c.Source.String())
+	}
 	if c.OnlyWhiteSpace {
 		out += "  (only white space differs)"
 	}
