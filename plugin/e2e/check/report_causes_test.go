@@ -120,7 +120,7 @@ func TestAnEditOfWhiteSpaceIsNamedAndLocated(t *testing.T) {
 	assert.Contains(t, gateSince(t, "HEAD", 1), "content changed, only in white space (chart/templates/_motd.tpl:3")
 }
 
-func TestTheFilesOfTheGatesJobAreNoCaveat(t *testing.T) {
+func TestFilesThatDeployNothingAreNoCaveat(t *testing.T) {
 	const gateJob, deployJob = "jobs: {gate: {steps: [{uses: ./.github/actions/rollout-pin}]}}\n", "jobs: {docs: {steps: [{run: make docs}]}}\n"
 	for _, tc := range []struct {
 		name, file, text string
@@ -129,6 +129,10 @@ func TestTheFilesOfTheGatesJobAreNoCaveat(t *testing.T) {
 		{name: "the workflow", file: ".github/workflows/rollouts.yml", text: gateJob},
 		{name: "the copied action", file: ".github/actions/rollout-pin/action.yml", text: "runs: {using: composite}\n"},
 		{name: "the include of GitLab", file: ".gitlab-ci.yml", text: "include: [{local: .gitlab/rollout-pin.yml}]\n"},
+		{name: "a test in Python", file: "tests/renovate_harness.py", text: "import json\n"},
+		{name: "the settings of Renovate", file: "renovate.json5", text: "{extends: ['config:recommended']}\n"},
+		{name: "another program in Python", file: "deploy/latest_cluster.py", text: "import json\n", wantCaveat: true},
+		{name: "a shell script among the tests", file: "tests/create.sh", text: "make cluster\n", wantCaveat: true},
 		{name: "another workflow", file: ".github/workflows/docs.yml", text: deployJob, wantCaveat: true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

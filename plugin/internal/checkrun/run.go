@@ -142,7 +142,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	extra.addTo(doc)
-	excuseFilesOfGateJob(doc, compared.change)
+	excuseUnreadFiles(doc, compared.change)
 
 	// A requested check that examined nothing counts as not evaluated.
 	rollouts := req.rolloutCoverage(doc, input, evaluation, selectorNotes)

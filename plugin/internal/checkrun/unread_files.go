@@ -17,11 +17,22 @@ var (
 	pluginName     = regexp.MustCompile(`rollout[-_]pin`)
 )
 
-// excuseFilesOfGateJob keeps the verdict from warning of the gate's own CI job as an unread file. The pull request
-// that adds the gate would otherwise be the first to get that warning.
-func excuseFilesOfGateJob(doc *check.Check, change *pipeline.Change) {
+var (
+	// testCode matches programs that test others. It leaves out data and shell scripts, from which a test may create a cluster.
+	testCode = regexp.MustCompile(`(^|/)(tests?|__tests__)/.*\.(py|go|rs|rb|[jt]s|bats)$|(^|/)test[-_][^/]*\.py$|_test\.(py|go)$|\.(test|spec)\.[jt]s$`)
+	// repositoryToolSettings matches the settings of bots, linters, editors and site generators.
+	repositoryToolSettings = regexp.MustCompile(`(^|/)(renovate\.json5?|\.renovaterc(\.json5?)?|\.?renovate/[^/]+\.json5?|\.github/dependabot\.ya?ml|\.gitignore|\.editorconfig|` +
+		`\.pre-commit-config\.yaml|\.(yamllint|markdownlint|prettier|golangci)[^/]*|mkdocs\.ya?ml)$`)
+)
+
+// excuseUnreadFiles keeps the verdict from warning of unread files that deploy nothing: tests, the settings of tools such
+// as Renovate, and the gate's own CI job. The notes still count them.
+func excuseUnreadFiles(doc *check.Check, change *pipeline.Change) {
 	for i, c := range doc.Changes {
-		if c.PassesUnread && addsOrBelongsToGateJob(c.Name, change.Files[c.Name]) {
+		if !c.PassesUnread {
+			continue
+		}
+		if testCode.MatchString(c.Name) || repositoryToolSettings.MatchString(c.Name) || addsOrBelongsToGateJob(c.Name, change.Files[c.Name]) {
 			doc.Changes[i].PassesUnread = false
 		}
 	}
