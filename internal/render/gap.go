@@ -142,6 +142,8 @@ type kustomizeDetails struct {
 	omitted bool
 	// failedBuild is true if kustomize fails on the available files.
 	failedBuild bool
+	// unreadableFile is true if it fails at a local file, whatever the omitted parts contain.
+	unreadableFile bool
 	// edits are the patches, replacements and merges that may apply to the part.
 	edits kustomize.PartEdits
 }
@@ -238,6 +240,15 @@ func (gap Gap) AsFailedBuild() Gap {
 	gap.kustomize.failedBuild = true
 	return gap
 }
+
+// AtUnreadableFile marks the gap of a build that lacks a part, but fails because a local file is invalid or missing.
+func (gap Gap) AtUnreadableFile() Gap {
+	gap.kustomize.unreadableFile = true
+	return gap
+}
+
+// IsAtUnreadableFile reports whether AtUnreadableFile has marked the gap.
+func (gap Gap) IsAtUnreadableFile() bool { return gap.kustomize.unreadableFile }
 
 // LeavesOutputUsable reports whether the gap leaves its unit with usable output, as a skipped template does.
 func (gap Gap) LeavesOutputUsable() bool { return gap.Cause == MattersIfChanged }

@@ -138,12 +138,15 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 		gap.Cause = render.Unavailable // it may build after a templating step
 	}
 
-	// The first missing part is the probable cause, so its advice comes before repairing anything.
 	if kustomizeRan && len(omitted) > 0 && omitted[0].Cause != render.Broken {
-		gap.Reason = omitted[0].Reason + ", and without that part " + gap.Reason
-		gap.Advice.Remedy = omitted[0].Advice.Remedy
 		gap.Kind = omitted[0].Kind
-		gap.Err = omitted[0].Err
+		if errors.Is(err, kustomize.ErrUnreadableFile) && !b.mayBeTemplate(err.File) && !b.source.Partial {
+			gap = gap.AtUnreadableFile() // No download repairs it.
+		} else { // The first missing part is the probable cause, so its advice comes before repairing anything.
+			gap.Reason = omitted[0].Reason + ", and without that part " + gap.Reason
+			gap.Advice.Remedy = omitted[0].Advice.Remedy
+			gap.Err = omitted[0].Err
+		}
 	}
 	if lacksRemotePatch {
 		gap.Advice.Remedy = model.Advise("run with --fetch to download what is missing, or give a local copy with --source URL=PATH")

@@ -345,7 +345,7 @@ var (
 	verdictLine = regexp.MustCompile(`\A(?:### .*\n\n\*\*)?Verdict: (.*)`)
 	outcomes    = map[int]*regexp.Regexp{
 		0: regexp.MustCompile(`^(passes|approved)\b`),
-		1: regexp.MustCompile(`^(needs (more input or )?an approval|fails with (an? )?(error|warning|info))`),
+		1: regexp.MustCompile(`^(does not build|needs (more input or )?an approval|fails with (an? )?(error|warning|info))`),
 		2: regexp.MustCompile(`^fails with an internal error`),
 		3: regexp.MustCompile(`^fails as incomplete`),
 	}

@@ -36,9 +36,9 @@ func TestInitEndsWithStepsThatUnblockCommits(t *testing.T) {
 	enterHistory(t, first, skeleton("b"), addOn("1.1.0"), skeleton("c"), raised)
 
 	report := runInit(t, "--write", "--ci", "github", "--plugin-repository", "https://example.com/plugin", "--plugin-version", "v1.0.0")
-	assert.Contains(t, report, "blocked 4 and passed 0")
+	assert.Contains(t, report, "blocked 3 and passed 0; 1 could not be judged without a download")
 	assert.Regexp(t, `1\. \(may unblock 2 commits\) .* Add it to the setting ignorePaths .* --ignore 'portal/skeleton/\*\*' # blocked 2 commits 2\. \(may unblock 1 commit\) Run .* --unrelated \S*dns # blocked 1 commit `+
-		`4\. To validate the templates .* For 3 of 4 commits, the block may be a false alarm\..* leave the job optional .* required check`, report)
+		`4\. To validate the templates .* For 2 of 4 commits, the block may be a false alarm\..* leave the job optional .* required check`, report)
 	assert.Equal(t, 1, strings.Count(report, "init --fetch"))
 
 	// The user uncomments the proposals. Only the real rollout stays blocked.
@@ -48,6 +48,30 @@ func TestInitEndsWithStepsThatUnblockCommits(t *testing.T) {
 	assert.Contains(t, report, "blocked 1 and passed 3")
 	assert.NotContains(t, report, "false alarm")
 	assert.Contains(t, report, "Commit the files, and make the job")
+}
+
+func TestInitCountsACommitThatNeedsADownloadApart(t *testing.T) {
+	enterHistory(t, agentBesideChart("1.0.0"), agentBesideChart("1.1.0"))
+
+	report := runInit(t)
+	assert.Contains(t, report, "blocked 0 and passed 0; 1 could not be judged without a download.")
+	assert.Contains(t, report, "init --fetch")
+	assert.NotContains(t, report, "A required job would stop")
+}
+
+func TestTheSettingsOfInitEnforceWhatItsJobDoes(t *testing.T) {
+	enterHistory(t, plainFleet)
+	runInit(t, "--write", "--ci", "none")
+	commitEdits(t, edits{})
+	annotated := textedit.First(poolAt("v1.32.5"), "metadata: {", "metadata: {annotations: {rollout-pin.dev/allow-rollout: 'true'}, ")
+	edits{"pools/pool.yaml": annotated}.write(t)
+
+	got := program.Run(t, "check", "--base-ref", "HEAD")
+	assert.Equal(t, 1, got.Code)
+	assert.Contains(t, got.Stdout, "Verdict: needs an approval")
+
+	require.Zero(t, program.Run(t, "approve", "--base-ref", "HEAD", "--reason", "patch release").Code)
+	assert.Zero(t, program.Run(t, "check", "--base-ref", "HEAD").Code)
 }
 
 func TestOnlyAHarmlessTemplateIsProposedAsAPathToIgnore(t *testing.T) {

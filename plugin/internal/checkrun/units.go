@@ -46,7 +46,9 @@ func isListed(u *targets.Unit, gaps []evaluate.Gap) bool {
 	if !u.SelectedOnEitherSide() || isSynthetic {
 		return false
 	}
-	return isApplied(u) || len(gaps) > 0
+	// Only the original of a copy has its gaps, so the copy must not look rendered.
+	hasGapsOfOriginal := u.CopyOf != nil && len(u.Gaps) > 0
+	return isApplied(u) && !hasGapsOfOriginal || len(gaps) > 0
 }
 
 // isApplied is false for a manifest that is left out, as when the kustomization.yaml beside it does not list it.
@@ -75,7 +77,11 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) ch
 	entry.Namespace = u.Namespace
 	entry.Name = u.Name
 	entry.Target = u.Target.String()
-	if len(gaps) > 0 {
+	if broken := lists.Filter(gaps, evaluate.Gap.IsBrokenBuild); len(broken) > 0 {
+		// A unit that does not build may lack a download too, which is the lesser problem.
+		isFault := func(g evaluate.Gap) bool { return g.Cause.FailsForReal() || g.IsAtUnreadableFile() }
+		entry.Reason, entry.FailsToBuild = broken[max(0, slices.IndexFunc(broken, isFault))].Reason, true
+	} else if len(gaps) > 0 {
 		entry.Reason = mainGap(gaps).Reason
 	} else if u.Kind == string(discover.Manifests) {
 		entry.Name = path.Dir(u.Name) // readable files are listed by their folder

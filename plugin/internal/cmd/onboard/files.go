@@ -204,7 +204,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 
 	var steps []string
 	if !settings.Written {
-		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags.")
+		steps = append(steps, "Check that "+settings.Path+" has requireApproval: true and fetch: true, and the settings that you gave as flags.")
 	} else if len(s.Proposals)+len(s.IgnoreProposals) > 0 {
 		steps = append(steps, settings.Path+" lists the charts and folders that you could exempt, as comments. An entry takes effect when you uncomment it.")
 	}

@@ -15,7 +15,7 @@ func (s Setup) settings() string {
 	b.WriteString(`# Settings of kubectl rollout-pin. "kubectl rollout-pin config print" lists all of them.
 
 # Fail a change that may replace or delete machines, until "kubectl rollout-pin approve" has recorded it.
-noRollout: true
+requireApproval: true
 
 # Download remote charts and sources, from the hosts that the base revision uses.
 fetch: true

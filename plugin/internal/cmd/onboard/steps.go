@@ -56,11 +56,12 @@ func (c Commit) isUnblockedBy(steps []step) bool {
 	}
 }
 
-// falseBlocks counts the blocked commits that may be harmless.
+// falseBlocks counts the blocked commits that may be harmless. One that needs a download is not blocked, because the
+// CI job downloads.
 func (r *Report) falseBlocks() int {
 	steps := r.steps()
 	return len(lists.Filter(r.Commits, func(c Commit) bool {
-		return c.Result == NotKnown || c.Result == NeedsDownload || c.isUnblockedBy(steps)
+		return c.Result == NotKnown || c.Result != NeedsDownload && c.isUnblockedBy(steps)
 	}))
 }
 

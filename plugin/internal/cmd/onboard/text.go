@@ -211,15 +211,27 @@ var blockedResultHeadings = []struct {
 	{NeedsDownload, "A download is needed, so the CI job may pass these"},
 }
 
+// historyHeading counts apart the commits that need a download, because the CI job downloads.
+func historyHeading(commits []Commit) string {
+	count := func(result Result) int {
+		return len(lists.Filter(commits, func(c Commit) bool { return c.Result == result }))
+	}
+	passed, unjudged := count(Passes), count(NeedsDownload)
+	start := fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d", plural.Count(len(commits), "commit"), len(commits)-passed-unjudged, passed)
+	if unjudged == 0 {
+		return start + "."
+	}
+	return fmt.Sprintf("%s; %d could not be judged without a download.", start, unjudged)
+}
+
 func (p *printer) printHistory(commits []Commit) {
 	if len(commits) == 0 {
 		return
 	}
-	blocked := lists.Filter(commits, func(c Commit) bool { return c.Result != Passes })
 	p.line("")
-	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", plural.Count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
+	p.line(historyHeading(commits))
 	for _, group := range blockedResultHeadings {
-		same := lists.Filter(blocked, func(c Commit) bool { return c.Result == group.result })
+		same := lists.Filter(commits, func(c Commit) bool { return c.Result == group.result })
 		if len(same) == 0 {
 			continue
 		}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -78,6 +79,8 @@ func (d *Check) approvalOffer() string {
 		return revert + mayDelete
 	case harms.possibleDeletion:
 		return revert + mayDelete + " and also accept " + names + ","
+	case len(VerdictOf(d).brokenUnits) > 0:
+		return revert + "Only if you mean to merge it without the repair, and accept " + cmp.Or(names, "that") + ","
 	case harms.unknownEffect && !harms.deletion:
 		return revert + "If you have reviewed the change, and accept " + names + ","
 	case names == "":

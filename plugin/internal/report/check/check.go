@@ -76,8 +76,8 @@ type Check struct {
 	onlyInBase int
 	// nothingDiffers is true if the two git revisions have the same files.
 	nothingDiffers bool
-	// breaksBuild is true if a unit stops building with the change.
-	breaksBuild bool
+	// brokenBuilds identifies the findings about changed units that do not build.
+	brokenBuilds brokenBuilds
 	// hasUnrenderablePart is true if the effect of the change stays unknown with any input.
 	hasUnrenderablePart bool
 	// ifAccepted has the further verdicts and changes that follow if the user accepts the errors. It may be nil.
@@ -100,7 +100,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 		deletionsUnchecked:  r.DeletionsUnchecked,
 		refusedReads:        r.RefusedReads,
 		onlyInBase:          len(r.OnlyInBase),
-		breaksBuild:         breaksBuild(r),
+		brokenBuilds:        brokenBuildsOf(r),
 		hasUnrenderablePart: slices.ContainsFunc(r.Gaps, isUnrenderable),
 	}
 	d.setVerdicts(&r.Verdicts)

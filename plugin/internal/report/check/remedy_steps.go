@@ -59,7 +59,8 @@ func advisesMoreThanNext(f *model.Finding) bool {
 	return slices.ContainsFunc(otherRemedies(f), func(r model.Remedy) bool { return !isPartOfOffer(r) })
 }
 
-// remedySteps has a step for each distinct leading remedy. Those of the findings that no approval resolves are first.
+// remedySteps has a step for each distinct leading remedy. The repair of a broken build is first, and then those of
+// the findings that no approval resolves.
 func (d *Check) remedySteps(style display.Style) []string {
 	type advice struct {
 		model.Remedy
@@ -67,6 +68,7 @@ func (d *Check) remedySteps(style display.Style) []string {
 	}
 	v, findings := VerdictOf(d), d.Findings()
 	findings = slices.Concat(slices.DeleteFunc(slices.Clone(findings), d.isResolvedByApproval), lists.Filter(findings, d.isResolvedByApproval))
+	findings = slices.Concat(lists.Filter(findings, d.brokenBuilds.cause), slices.DeleteFunc(slices.Clone(findings), d.brokenBuilds.cause))
 	all := lists.FilterMap(findings, func(f *model.Finding) (advice, bool) {
 		remedy, found := leadingRemedy(f)
 		// The refused reads share one step, and a pool that its owner keeps needs no protection.

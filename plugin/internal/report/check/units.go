@@ -24,6 +24,8 @@ type Unit struct {
 	// Skipped is true when the unit was left out on purpose, by --unrelated or
 	// --changed-only. Such a unit does not make the verdict unknown.
 	Skipped bool `json:"skipped,omitempty"`
+	// FailsToBuild is true if the unit changes, and Flux or Argo CD cannot build it either.
+	FailsToBuild bool `json:"-"`
 }
 
 func (u Unit) failedToRender() bool { return !u.Rendered && !u.Skipped }

@@ -27,6 +27,9 @@ type Verdict struct {
 	// outcome says whether the run passes, as in "needs an approval".
 	outcome string
 	pending pendingApprovals
+	// brokenUnits do not build, and so fail the run. followsBrokenUnits is true in the copy that writes the other clauses.
+	brokenUnits        []Unit
+	followsBrokenUnits bool
 	// nodePoolEffects has all reasons of the NodePools in Impact.
 	nodePoolEffects nodePoolEffects
 	run             runResult
@@ -110,7 +113,7 @@ func (d *Check) computeVerdict() *Verdict {
 		excluded:            len(d.changesWithDisposition(evaluate.Excluded)),
 		absentAPIs:          d.absentAPIs(),
 		deletionsUnchecked:  d.deletionsUnchecked,
-		breaksBuild:         d.breaksBuild,
+		breaksBuild:         len(d.brokenBuilds) > 0,
 		hasUnrenderablePart: d.hasUnrenderablePart,
 
 		poolsDependingOnPins:      d.poolsDependingOnPins(),
@@ -128,6 +131,7 @@ func (d *Check) computeVerdict() *Verdict {
 	}
 	v.pending = d.pendingApprovals(pools)
 	v.nodePoolEffects = nodePoolEffectsOf(pools)
+	v.brokenUnits = d.brokenUnits(v)
 	v.outcome = d.outcomeText(v)
 	return v
 }

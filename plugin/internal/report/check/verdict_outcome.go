@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -19,6 +20,8 @@ func (d *Check) outcomeText(v *Verdict) string {
 		return d.passText(v)
 	case d.Policy().ReportOnly:
 		return "passes only because of --report-only"
+	case len(v.brokenUnits) > 0:
+		return d.brokenBuildText(run)
 	case run.actual.Status != coverage.Failed, len(run.approvable) == 0:
 		return d.policy(d.FailOn).Describe(d.Findings(), d.NotEvaluated())
 	case len(run.unapprovable) > 0:
@@ -29,6 +32,18 @@ func (d *Check) outcomeText(v *Verdict) string {
 		return "needs more input or an approval"
 	}
 	return needsApproval
+}
+
+// brokenBuildText also says what the change will still need after the repair.
+func (d *Check) brokenBuildText(run runResult) string {
+	parts := []string{"does not build"}
+	if others := slices.DeleteFunc(slices.Clone(run.unapprovable), d.brokenBuilds.cause); len(others) > 0 {
+		parts = append(parts, coverage.FailsWith(others))
+	}
+	if slices.ContainsFunc(run.approvable, func(f *model.Finding) bool { return !d.brokenBuilds.cause(f) }) {
+		parts = append(parts, needsApproval)
+	}
+	return lists.JoinWithAnd(parts)
 }
 
 func (d *Check) passText(v *Verdict) string {

@@ -21,6 +21,10 @@ func (v *Verdict) withOutcome(describePools func([]rollout.Rollout) string) stri
 	if v.run.actual.Status == coverage.Passed {
 		words.mayRoll = "machines may roll: "
 	}
+	if len(v.brokenUnits) > 0 {
+		words.mayRoll = "" // The repair comes first, and the next run shows what rolls.
+		return v.outcome + ": " + display.JoinNonEmpty("; ", v.brokenUnitsText(), v.otherFailuresText(), v.withoutBrokenUnits().summary(words))
+	}
 	return v.outcome + ": " + display.JoinNonEmpty("; ", v.otherFailuresText(), cmp.Or(v.summary(words), "no pool was compared"), v.warningsText())
 }
 

@@ -16,7 +16,7 @@ func (v *Verdict) unknownText() string {
 	if v.unknown.hasSpecificParts() {
 		return v.unknownPartsText()
 	}
-	if !v.unknown.mayRoll() { // No further machines may roll.
+	if !v.unknown.mayRoll() || v.followsBrokenUnits { // No further machines may roll, or the verdict has said why.
 		return ""
 	}
 

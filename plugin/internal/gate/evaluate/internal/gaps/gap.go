@@ -53,5 +53,10 @@ func anyMayRoll(edits []ClassEdit) bool {
 // Blocks reports whether the part may roll machines, so that a gate must fail.
 func (g Gap) Blocks() bool { return !g.Passes }
 
+// IsBrokenBuild reports whether the gap blocks a change whose head Flux or Argo CD cannot build either.
+func (g Gap) IsBrokenBuild() bool {
+	return g.Blocks() && g.Changed && !g.InBase && (g.Unit.FailsToBuild() || g.IsAtUnreadableFile())
+}
+
 // Causes reports whether a finding is the gate's refusal of this gap.
 func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.ApprovalDigest }
