@@ -77,7 +77,10 @@ var spareBelowRoot = edits{
 	"mgmt/north/clusters/kustomization.yaml":      listing("sync.yaml"),
 	"mgmt/north/clusters/sync.yaml":               shopSync(""),
 	"mgmt/north/clusters/shop/kustomization.yaml": listing("pool.yaml"),
-	shopPool: poolAt("v1.32.0"),
+	"mgmt/west/kustomization.yaml":                listing("sync.yaml"), // Its namesake makes mgmt/north a management cluster.
+	"mgmt/west/sync.yaml":                         fluxUnit("shop", "./accounts", ""),
+	"accounts/account.yaml":                       account,
+	shopPool:                                      poolAt("v1.32.0"),
 }
 
 const (
