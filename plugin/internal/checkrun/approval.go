@@ -62,8 +62,8 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 // runsFromCommandLine is false for a hook or KRM function.
 func (req *Request) runsFromCommandLine() bool { return req.ApproveArgs != nil }
 
-// addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
-// it refused.
+// addGateNotes adds notes about what the gate allowed or deferred, and the commands and settings that
+// would let through what it refused.
 func (req *Request) addGateNotes(doc *check.Check, c *comparison, evaluation *evaluate.Result) {
 	gateResult := evaluation.Gate
 	for _, setting := range req.Policy.deferred {
@@ -80,6 +80,7 @@ func (req *Request) addGateNotes(doc *check.Check, c *comparison, evaluation *ev
 	if gateResult.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approval.Resolves) {
 		doc.Approve = req.approveCommands(c, evaluation)
 	}
+	doc.Standing = req.standingEntries(doc)
 }
 
 // approveCommands returns the commands that would approve the pending rollouts. On the command line, that

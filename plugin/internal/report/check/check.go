@@ -55,6 +55,8 @@ type Check struct {
 	BaseRef string
 	// Approve are alternative command lines that approve the rollouts which fail the run.
 	Approve []string
+	// Standing are the entries of the settings that would end a block which is likely to recur.
+	Standing StandingEntries
 	// FailOn and RequireComplete are the flags that say what makes the run fail.
 	FailOn          string
 	RequireComplete bool

@@ -53,7 +53,7 @@ func NextSteps(d *Check, style display.Style) []Step {
 		texts = append(texts, "Supply the input of each check that was not evaluated, because requireComplete or --require-complete fails the run without it.")
 	}
 	steps := lists.FilterMap(texts, func(text string) (Step, bool) { return Step{Text: text}, text != "" })
-	return slices.Concat(steps, v.deletionOrderSteps(), edits, acceptance, d.approvalSteps())
+	return slices.Concat(steps, v.deletionOrderSteps(), edits, acceptance, d.approvalSteps(), d.Standing.steps(style))
 }
 
 // deletionOrderSteps gives the safe order if the change prunes a Cluster together with its infrastructure.

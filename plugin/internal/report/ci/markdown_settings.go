@@ -33,7 +33,7 @@ var rewordings = []struct {
 
 	// These name the setting already.
 	{regexp.MustCompile(`from --unrelated or (?:from )?the setting unrelated`), "from the setting `unrelated`"},
-	{regexp.MustCompile(` or with the setting ignorePaths, which applies once it is merged`), ""},
+	{regexp.MustCompile(` or (?:with )?the setting ignorePaths(?:, which applies once it is merged)?`), ""},
 	{regexp.MustCompile(`\((\w+) or --(?:max-machines|max-minor-skew|no-rollout)\)`), "(`$1`)"},
 	{regexp.MustCompile(`\b(require(?:Approval|Complete)) or --require-\w+`), "`$1`"},
 	{regexp.MustCompile(`with --max-machines, or (with the setting maxMachines)`), "$1"},
