@@ -144,6 +144,11 @@ var invariants = []struct {
 		},
 	},
 	{
+		name:       "a comment names a setting instead of its flag",
+		findBreach: findFlagInComment,
+		examples:   []printedReport{{command: "check", body: "### rollout-pin check\n\nName the chart with --unrelated if it creates no machines.\n"}},
+	},
+	{
 		name:       "no line points to another",
 		findBreach: findPattern(`(?im)\badvice (of|for) [\w-]+/|\b(see|as for) [^\n|;,]{0,60}\b(above|below)\b|\b(as|shown|listed) (above|below)\b|\b(errors?|warnings?|notes?) (above|below)\b|\bunder "(next|not evaluated)"`),
 		examples: []printedReport{
