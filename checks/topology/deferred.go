@@ -29,8 +29,5 @@ var deferred = Rule{Meta: model.Meta{
 	if p.New.holderSuffix() != "" {
 		f.Message += ". That annotation also applies to the pools that come later in spec.topology.workers"
 	}
-	if p.New.holderSuffix() == "" { // Otherwise, only this finding says why the annotation of another pool applies.
-		f.CoveredBy = headroom.ID
-	}
 	out.Report(withAdvice(f, "remove the annotation when you are ready to upgrade the pool"))
 })}

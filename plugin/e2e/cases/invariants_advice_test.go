@@ -52,8 +52,8 @@ func findNeedlessRequestForInput(r printedReport) string {
 func isComment(r printedReport) bool { return r.command == "check" && strings.HasPrefix(r.body, "#") }
 
 var (
-	// commandBlock has the flags of the CI job, which approve needs too.
-	commandBlock    = regexp.MustCompile("(?s)```sh\n.*?```")
+	// editableFlags are those of a command to run, and those in the manifest of a Job.
+	editableFlags   = regexp.MustCompile("(?s)```sh\n.*?```|--max-machines in the preflight Job")
 	flagWithSetting = regexp.MustCompile(`.{0,40} --(fetch|fetch-allow|unrelated|ignore|set|set-from|lookup|crds|profile|max-machines|max-minor-skew)($|[^\w=-]).{0,40}`)
 )
 
@@ -61,7 +61,7 @@ func findFlagInComment(r printedReport) string {
 	if !isComment(r) {
 		return ""
 	}
-	return flagWithSetting.FindString(commandBlock.ReplaceAllString(r.body, ""))
+	return flagWithSetting.FindString(editableFlags.ReplaceAllString(r.body, ""))
 }
 
 var gateRule = regexp.MustCompile(`\brollout/(not-allowed|not-known|too-many)($|[^-])`)

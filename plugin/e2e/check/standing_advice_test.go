@@ -1,6 +1,8 @@
 package check
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -16,7 +18,7 @@ const settingsFile = ".rollout-pin.yaml"
 
 var (
 	yamlBlock     = regexp.MustCompile("(?s)```yaml\n(.*?)```")
-	inlineSetting = regexp.MustCompile("(?s)#### Next.*?the setting `(\\w+: [^`]+)`")
+	inlineSetting = regexp.MustCompile("(?s)#### Next.*?the setting `(\\w+: [\\[{][^`]+)`")
 )
 
 // blockedComment returns the comment on a work tree that the gate blocks.
@@ -83,6 +85,28 @@ func TestThePrintedPermissionEndsTheBlockOfAScaleDown(t *testing.T) {
 	}
 }
 
+// enterClassExample enters a repository without commits, whose work tree has Clusters with a topology.
+func enterClassExample(t *testing.T) {
+	t.Helper()
+	example, err := filepath.Abs("../../../examples/classes")
+	require.NoError(t, err)
+	enterHistory(t)
+	require.NoError(t, os.CopyFS(".", os.DirFS(example)))
+}
+
+func TestThePrintedPermissionNamesOnePoolOfATopology(t *testing.T) {
+	const file = "clusters/shop-01.yaml"
+	enterClassExample(t)
+	applyReplacements(t, replacement{file, "name: web, replicas: 5}", "name: web, replicas: 5}\n      - {class: worker, name: ci, replicas: 4}"})
+	commitEdits(t, nil)
+
+	applyReplacements(t, replacement{file, "replicas: 4", "replicas: 0"})
+	mergeFirst(t, edits{settingsFile: printedYAML(t, blockedComment(t))})
+	gateSince(t, "HEAD", 0)
+	applyReplacements(t, replacement{file, "replicas: 5", "replicas: 0"})
+	gateSince(t, "HEAD", 1)
+}
+
 func TestNoPermissionIsPrintedForWorseHarm(t *testing.T) {
 	for name, change := range map[string][]replacement{
 		"a rollout":                   {rollNodePool},
@@ -137,6 +161,34 @@ func TestTheEntryForAnUnreviewedProvider(t *testing.T) {
 	}
 }
 
+func TestADeferredPoolGetsEachFixOnce(t *testing.T) {
+	const file = "clusters/shop-01.yaml"
+	enterClassExample(t)
+	commitEdits(t, nil)
+	applyReplacements(t,
+		replacement{file, "v1.33.1", "v1.34.0"},
+		replacement{file, "replicas: 5}", "replicas: 5, metadata: {annotations: {topology.cluster.x-k8s.io/defer-upgrade: ''}}}"},
+	)
+	comment := blockedComment(t)
+	assert.Equal(t, 1, strings.Count(comment, "skip-preflight-checks"), comment)
+	assert.Contains(t, comment, "also reported as pin/preflight-blocks-scale")
+
+	mergeFirst(t, edits{settingsFile: "ignore: [{rule: pin/kubeadm-join, reason: agreed}]\n"})
+	assert.Contains(t, blockedComment(t), "ControlPlaneVersionSkew would block")
+}
+
+// remoteKustomization applies another repository, which may read the ConfigMaps of this one.
+const remoteKustomization = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: apps, namespace: flux-system}
+spec: {url: "https://git.example.com/apps.git", ref: {tag: v1.0.0}}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps, namespace: flux-system}
+spec: {path: ./apps, prune: true, sourceRef: {kind: GitRepository, name: apps}}
+`
+
 func TestTheSettingOfACommentEndsItsBlock(t *testing.T) {
 	const file = "pools/web.yaml"
 	for _, tc := range []struct {
@@ -150,6 +202,15 @@ func TestTheSettingOfACommentEndsItsBlock(t *testing.T) {
 			setting: "set", value: "'3'",
 			files:  edits{file: hookPool, "pools/template.yaml": hookTemplate},
 			change: replacement{file, "replicas: 3", "replicas: ${WORKERS}"},
+		},
+		{
+			setting: "unrelated",
+			files: farm.and(edits{
+				"argo/site.yaml":      strings.NewReplacer("name: pools", "name: site", "path: pools", "path: site").Replace(argoApplication),
+				"site/remote.yaml":    remoteKustomization,
+				"site/variables.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: variables, namespace: flux-system}, data: {instanceType: small}}\n",
+			}),
+			change: replacement{"site/variables.yaml", "small", "large"},
 		},
 		{
 			setting: "ignorePaths",

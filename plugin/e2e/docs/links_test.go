@@ -63,6 +63,11 @@ func TestLinksOfDocs(t *testing.T) {
 	}
 }
 
+// Earlier releases print this address.
+func TestTheOldAddressOfStandingPermissionsStays(t *testing.T) {
+	assert.Contains(t, fixture.Read(t, filepath.Join(top, "docs", "approvals.md")), "<a id=\"exempt-test-clusters\"></a>\n\n## Standing permissions\n")
+}
+
 // The site's search does not find the README of a package, so text for users must not be there.
 func TestPagesForUsersLinkToNoPackage(t *testing.T) {
 	packageReadme := regexp.MustCompile(`^(internal|plugin)/(.*/)?README\.md$`)

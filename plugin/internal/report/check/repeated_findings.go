@@ -25,7 +25,7 @@ func withoutCoveredFindings(findings []*model.Finding) []*model.Finding {
 	coveredRules := map[*model.Finding][]string{}
 	remaining := lists.Filter(findings, func(f *model.Finding) bool {
 		cover := shown[placeOf(f, f.CoveredBy)]
-		if cover == nil || f.Suppressed != nil || cover.Severity.Rank() > f.Severity.Rank() {
+		if cover == nil || f.Suppressed != nil || cover.Severity != f.Severity {
 			return true
 		}
 		coveredRules[cover] = append(coveredRules[cover], f.Rule)

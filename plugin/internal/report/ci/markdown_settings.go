@@ -25,6 +25,7 @@ var rewordings = []struct {
 }{
 	// No setting names a local copy, and a CI job has none, so only the alternative remains.
 	{regexp.MustCompile(`, or give a local copy with(?: --source (?:'[^']+'|\S+=PATH))+`), ""},
+	{regexp.MustCompile(`, or give a local copy with --source$`), ""},
 	{regexp.MustCompile(`give a copy of that dependency with --source (?:'[^']+'|\S+), or (run with --fetch)`), "$1"},
 	{regexp.MustCompile(`give a local copy with --source, or `), ""},
 	{regexp.MustCompile(`with --fetch or --source`), "with --fetch"},
@@ -38,6 +39,8 @@ var rewordings = []struct {
 	{regexp.MustCompile(`\b(require(?:Approval|Complete)) or --require-\w+`), "`$1`"},
 	{regexp.MustCompile(`with --max-machines, or (with the setting maxMachines)`), "$1"},
 	{regexp.MustCompile(`pass the CRDs with --crds, or list their files in`), "list the files of the CRDs in"},
+	{regexp.MustCompile(`\badd --fetch-allow (\S+) or the setting fetchAllow`), "add $1 to the setting `fetchAllow`"},
+	{regexp.MustCompile(`\badd --fetch-allow (\S+) to the command, or first merge [^.]+`), "add $1 to the setting `fetchAllow`, in a pull request of its own"},
 	{regexp.MustCompile(` or pass --crds\b`), ""},
 	{regexp.MustCompile(`(takes effect after the merge\.) Until then, use --[a-z-]+\.`), "$1 If this change needs it, merge it first, in a pull request of its own."},
 
@@ -56,6 +59,7 @@ var rewordings = []struct {
 	{regexp.MustCompile(`\bfrom --set (or|and) --set-from\b`), "from the settings `set` $1 `setFrom`"},
 	{regexp.MustCompile(`\bpass ([^,;]+) with --(lookup|crds)\b`), "commit $1 for the setting `$2`"},
 	{regexp.MustCompile(`\bpass --profile ([a-z-]+)`), "add the setting `profile: $1`"},
+	{regexp.MustCompile(`--profile released assumes`), "`profile: released` assumes"},
 	{regexp.MustCompile(`\bpass --feature-gates (\w+)=true or =false`), "add the setting `featureGates: {$1: true}` or `false`"},
 	{regexp.MustCompile(`\bcorrect --feature-gates\b`), "correct the setting `featureGates`"},
 	{regexp.MustCompile(`\buse --fail-on warning\b`), "add the setting `failOn: warning`"},
@@ -90,7 +94,7 @@ func WithSettings(text string) string {
 }
 
 var (
-	advisedSetting = regexp.MustCompile("(?:with|add|use|for|from) the setting `|`releases: ")
+	advisedSetting = regexp.MustCompile("(?:with|add|use|for|from|to) the setting `|`releases: ")
 	// flagWithoutSetting matches the flags that supply input from outside the repository.
 	flagWithoutSetting = regexp.MustCompile(`--(?:source|base|filename|values|kube-version|api-versions|workload|prune)\b`)
 	quotedCommand      = regexp.MustCompile("`[^`]*`")

@@ -21,6 +21,7 @@ func TestWithSettings(t *testing.T) {
 			want:   "exempt it from the gate with the setting `unrelated: ['Kustomization/a/x', 'a b']`; then stop",
 		},
 		{name: "a host", advice: "if you trust it, add --fetch-allow a.example.", want: "if you trust it, add the setting `fetchAllow: ['a.example']`."},
+		{name: "several hosts", advice: "add --fetch-allow a.example,b.example or the setting fetchAllow.", want: "add a.example,b.example to the setting `fetchAllow`."},
 		{name: "a glob", advice: "leave it out with --ignore 'samples/**'", want: "leave it out with the setting `ignorePaths: ['samples/**']`"},
 		{name: "no file", advice: "leave it out with --ignore if it is unused", want: "leave it out with the setting `ignorePaths` if it is unused"},
 		{
