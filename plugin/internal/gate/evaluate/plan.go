@@ -111,7 +111,7 @@ func newPlanner(evaluated mgmtResult, edited editedObjects, now time.Time) *plan
 		case f.Object == nil:
 		case f.Rule == "rollout/template-edited-in-place", f.Rule == "rollout/edit-ignored":
 			p.unapplied[f.Object.Reference()] = true
-		case IsRefusal(f) && !evaluated.admitted[f.Object.Reference()]:
+		case refusesObject(f) && !evaluated.admitted[f.Object.Reference()]:
 			p.refused[f.Object.Reference()] = true
 		}
 	}
@@ -160,7 +160,7 @@ func (p *planner) rowOf(pool verdict.Pool) (row poolplan.Row, isTouched bool) {
 	case compared.Before.Object == nil:
 		facts.Version = poolplan.VersionChange{To: facts.Version.To}
 	}
-	if facts.Hosted { // Its replicas are pods.
+	if facts.Size.Pods = facts.Hosted; facts.Hosted && !facts.Size.Changes {
 		facts.Size = poolplan.SizeChange{}
 	}
 	return poolplan.RowOf(r, facts)

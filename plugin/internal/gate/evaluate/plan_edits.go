@@ -28,7 +28,10 @@ func (p *planner) withEdits(facts poolplan.Facts, pool verdict.Pool, compared si
 	r := pool.Rollout
 	definition := verdict.DefinitionOf(r)
 	parts := p.partsOf(r)
-	if !isInTopology(r) { // The verdicts of a topology's pools have all refusals.
+	if isInTopology(r) {
+		judged := p.topologies[definition]
+		facts.Refused = (judged.Refused && judged.Stuck == "" || p.refused[definition]) && (facts.Size.Changes || facts.Version.Changes)
+	} else {
 		facts.Refused = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool { return p.refused[ref] && p.edited.all[ref] })
 		facts.Unevaluated = slices.ContainsFunc(append(parts, definition), func(ref model.Reference) bool {
 			return p.edited.unevaluated[ref] && !p.mgmt.IsUnaffected(ref)

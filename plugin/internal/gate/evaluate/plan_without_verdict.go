@@ -33,7 +33,7 @@ func rowsWithoutVerdict(c Change, findings []model.Finding, now time.Time) []poo
 	}
 	for i := range rows {
 		rows[i].Folder, rows[i].NeedsApproval = c.Target, c.Disposition == Unaccounted
-		rows[i].Wrapper = cmp.Or(rows[i].Wrapper, c.wrapperTitle)
+		rows[i].Wrapper, rows[i].LacksVerdict = cmp.Or(rows[i].Wrapper, c.wrapperTitle), true
 	}
 	return rows
 }

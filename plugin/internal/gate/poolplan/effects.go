@@ -38,7 +38,7 @@ type Facts struct {
 // RowOf returns the row of a pool, if the change touches it.
 func RowOf(r *rollout.Rollout, facts Facts) (row Row, isTouched bool) {
 	effects := slices.Concat(scaleDownEffects(r, facts), verdictEffects(r, facts))
-	if facts.Refused && r.Rolls != rollout.Refused {
+	if facts.Refused && r.Rolls != rollout.Refused && r.How != rollout.Deleted { // Flux may answer a refusal with a deletion.
 		effects = append(effects, Effect{Action: Refused})
 	}
 	if r.How != rollout.Deleted && !facts.Refused && r.Rolls != rollout.Refused {

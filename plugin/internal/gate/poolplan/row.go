@@ -33,14 +33,19 @@ type Row struct {
 
 	// NeedsApproval is true if a gate lets the row pass only with an approval or a permission.
 	NeedsApproval bool `json:"-"`
+	// LacksVerdict is true if no rollout.Rollout is about the pool, as for one of Karpenter.
+	LacksVerdict bool `json:"-"`
 }
 
-// SizeChange has no From for a new pool, no To for a deleted one, and neither for a control plane without machines.
+// SizeChange has no From for a new pool, no To for a deleted one, and neither for a control plane without machines
+// whose replicas stay.
 type SizeChange struct {
 	From *Size `json:"from,omitempty"`
 	To   *Size `json:"to,omitempty"`
 	// Changes may be true for two unknown sizes, as for a new ciphertext.
 	Changes bool `json:"changes,omitempty"`
+	// Pods is true if the replicas are the pods of a hosted control plane.
+	Pods bool `json:"pods,omitempty"`
 }
 
 // Size is a number of machines, and the limits of an autoscaler. Each is nil if the input does not show it.

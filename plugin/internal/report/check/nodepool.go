@@ -27,13 +27,13 @@ import (
 //	  - spec.taints changes, which does not roll nodes
 //
 // pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
-// row is nil if the change does not touch the pool.
+// row is nil if the plan says no more than the verdict.
 func writeNodePool(p *display.Page, v *Verdict, pool verdict.Pool, row *poolplan.Row) {
 	n := pool.NodePool()
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, v.Proviso()))
-	showsSize := row != nil && row.Size.Changes && !row.Has(poolplan.Refused)
+	showsSize := row != nil && row.Size.Changes
 	if showsSize {
 		p.Line("  - machines " + plantable.Size(row).String())
 	}

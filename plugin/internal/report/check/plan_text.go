@@ -1,8 +1,6 @@
 package check
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -18,22 +16,24 @@ import (
 //	  web: machines 3 -> 5; running machines: stay
 //	  control plane: version v1.33.1 -> v1.34.2; upgraded by its provider
 
-// planIndex finds the row of a pool.
+// planIndex finds the row of a pool, if that says more than its verdict.
 type planIndex map[poolplan.Key]*poolplan.Row
 
 func (d *Check) indexPlan() planIndex {
-	index := make(planIndex, len(d.Plan))
+	index := planIndex{}
 	for _, row := range lists.Pointers(d.Plan) {
-		index[row.Key()] = row
+		if saysMoreThanVerdict(row) && !row.LacksVerdict {
+			index[row.Key()] = row
+		}
 	}
 	return index
 }
 
-// quietRows returns the rows of some pools that say more than their verdicts do.
+// quietRows returns the rows of those pools that have one.
 func (index planIndex) quietRows(pools []rollout.Rollout) []*poolplan.Row {
 	return lists.FilterMap(lists.Pointers(pools), func(r *rollout.Rollout) (*poolplan.Row, bool) {
 		row := index[poolplan.KeyOf(r)]
-		return row, row != nil && saysMoreThanVerdict(row)
+		return row, row != nil
 	})
 }
 
@@ -44,18 +44,11 @@ func saysMoreThanVerdict(row *poolplan.Row) bool {
 	return row.Size.Changes || row.Has(poolplan.Stay, poolplan.NewMachinesOnly, poolplan.UpgradedByProvider)
 }
 
-// rowsWithoutVerdict returns the rows of hosted control planes, of other node managers' pools and of wrapped pools.
-func (d *Check) rowsWithoutVerdict() []*poolplan.Row {
-	hasVerdict := map[poolplan.Key]bool{}
-	for _, pool := range d.pools() {
-		hasVerdict[poolplan.KeyOf(pool.Rollout)] = true
-	}
-	return lists.Filter(lists.Pointers(d.Plan), func(row *poolplan.Row) bool { return !hasVerdict[row.Key()] })
-}
-
-// planParagraphs returns a paragraph for each row without a verdict. An unknown effect alone has its finding.
+// planParagraphs returns a paragraph for each row without a verdict, such as that of a HostedCluster. An unknown effect
+// alone has its finding.
 func (d *Check) planParagraphs() []ownerParagraph {
-	return lists.FilterMap(d.rowsWithoutVerdict(), func(row *poolplan.Row) (ownerParagraph, bool) {
+	rows := lists.Filter(lists.Pointers(d.Plan), func(row *poolplan.Row) bool { return row.LacksVerdict })
+	return lists.FilterMap(rows, func(row *poolplan.Row) (ownerParagraph, bool) {
 		write := func(p *display.Page) {
 			name := display.JoinNonEmpty(" in ", row.Kind+" "+display.JoinNonEmpty("/", row.Namespace, row.Name), row.Wrapper, row.Folder)
 			p.BlankLine()
@@ -84,6 +77,6 @@ func listLimit(style display.Style) int {
 
 // quietLines is for the layout by cause, whose sections have only the pools that the verdict counts.
 func (d *Check) quietLines(style display.Style) []string {
-	quiet := slices.DeleteFunc(slices.Clone(d.Plan), func(row poolplan.Row) bool { return !saysMoreThanVerdict(&row) })
+	quiet := lists.Filter(d.Plan, func(row poolplan.Row) bool { return saysMoreThanVerdict(&row) })
 	return lists.Map(plantable.Lines(quiet, (style.Limit+1)/2), plantable.Line.String)
 }

@@ -2,6 +2,7 @@ package ci
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/reporttest"
 )
@@ -91,4 +93,45 @@ func TestALongStepKeepsWhatToDo(t *testing.T) {
 	assert.Contains(t, short, "First protect MachineDeployment")
 	assert.Contains(t, short, end+" This step is shortened")
 	assert.Less(t, 3*len(short), stepsBudget)
+}
+
+func TestTheCommentOnAFleetFitsOneScreen(t *testing.T) {
+	d := upgradedFleet(1000, func(int) []rollout.Cause { return []rollout.Cause{{Path: "spec.image", From: "old", To: "new"}} })
+	for i := range d.Rollouts {
+		d.Rollouts[i].Machines = new(1 + i%30)
+	}
+	d.Rollouts[999].How = rollout.Deleted
+	d.Plan = reporttest.PlanOf(d.Rollouts)
+	d.Seal()
+
+	comment := commentOn(t, d)
+
+	assert.Contains(t, comment, "|\n| prod/shop-0999 | web-0999 | 10 | v1.33.1 | **deleted** |\n| 999 Clusters | 999 pools | 15,390 in all | v1.33.1 | **replaced** |\n")
+	assert.Contains(t, comment, incompleteNotice)
+	unfolded := regexp.MustCompile(`(?s)<details>.*?</details>`).ReplaceAllString(comment, "")
+	assert.LessOrEqual(t, strings.Count(unfolded, "\n"), check.ScreenLines+3)
+}
+
+func TestOnlyACutRowThatNeedsAnApprovalMakesACommentIncomplete(t *testing.T) {
+	d := upgradedFleet(1000, func(int) []rollout.Cause { return nil })
+	for i := range d.Rollouts {
+		d.Rollouts[i].Rolls, d.Rollouts[i].How, d.Rollouts[i].New = rollout.No, "", true
+	}
+	d.Plan = reporttest.PlanOf(d.Rollouts)
+	d.Seal()
+
+	comment := commentOn(t, d)
+
+	assert.Contains(t, comment, "more did not fit")
+	assert.NotContains(t, comment, incompleteNotice)
+}
+
+func TestUsersTextStaysTextInThePlan(t *testing.T) {
+	d := reporttest.Blocked()
+	d.Plan = []poolplan.Row{{
+		Kind: "MachineDeployment", Namespace: "prod", Cluster: "a|b", Pool: "<b>x\n| y",
+		Effects: []poolplan.Effect{{Action: poolplan.NewMachinesOnly, Fields: []string{"spec.a|`b", "spec.cores"}}},
+	}}
+
+	assert.Contains(t, commentOn(t, d), "\n| prod/a\\|b | &lt;b&gt;x\\\\n\\| y | ? | stay; only new machines get a\\|\\`b, `cores` |\n")
 }

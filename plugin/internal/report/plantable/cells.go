@@ -2,6 +2,7 @@
 package plantable
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -65,6 +66,8 @@ func Size(r *poolplan.Row) Cell {
 		return nil
 	case to == nil:
 		return plain(sizeText(from))
+	case from != nil && r.Size.Pods:
+		return append(changed(sizeText(from), sizeText(to)), Span{Text: " pods"})
 	case from != nil && r.Size.Changes:
 		return changed(sizeText(from), sizeText(to))
 	case r.Has(poolplan.Created):
@@ -113,7 +116,7 @@ func Version(r *poolplan.Row) Cell {
 // Effects says what happens to the running machines, as in "2 deleted; 4 replaced".
 func Effects(r *poolplan.Row) Cell {
 	var parts []Cell
-	if r.Effects[0].Action == poolplan.NewMachinesOnly {
+	if first := r.Effects[0].Action; first == poolplan.NewMachinesOnly || first == poolplan.Refused && r.Size.From != nil {
 		parts = append(parts, plain(stayText(r)))
 	}
 	for _, e := range r.Effects {
@@ -126,7 +129,7 @@ func Effects(r *poolplan.Row) Cell {
 }
 
 func stayText(r *poolplan.Row) string {
-	if from := r.Size.From; from != nil && ptr.Deref(from.Replicas, -1) == 0 && ptr.Deref(from.Max, 0) == 0 {
+	if from := r.Size.From; r.Size.Pods || from != nil && ptr.Deref(from.Replicas, -1) == 0 && ptr.Deref(from.Max, 0) == 0 {
 		return "none"
 	}
 	if len(r.Effects) > 0 && r.Effects[0].Has(poolplan.Unevaluated) {
@@ -144,6 +147,9 @@ func effectCell(r *poolplan.Row, e poolplan.Effect) Cell {
 	case poolplan.Replaced, poolplan.UpdatedInPlace:
 		return rolloutCell(r, e)
 	case poolplan.Refused:
+		if r.Effects[0].Action != poolplan.Refused {
+			return plain("a part of the change is refused")
+		}
 		return plain("the change is refused")
 	case poolplan.UpgradedByProvider:
 		return plain("upgraded by its provider")
@@ -185,9 +191,9 @@ func scaleDownCell(r *poolplan.Row, e poolplan.Effect) Cell {
 	switch {
 	case e.Has(poolplan.Possibly):
 		return strong("some may be deleted")
-	case e.Machines != nil:
+	case e.Machines != nil && !r.Size.Pods:
 		return strong(display.Thousands(*e.Machines) + " deleted")
-	case r.Size.To == nil: // The replicas of a hosted control plane are pods.
+	case r.Size.To == nil, r.Size.Pods:
 		return strong("scaled to zero")
 	}
 	return strong("all deleted")
@@ -243,9 +249,6 @@ func fieldName(path string) string {
 	if !strings.HasPrefix(path, "spec.") {
 		return path
 	}
-	keys := strings.Split(path, ".")
-	for len(keys) > 1 && (keys[0] == "spec" || keys[0] == "template") {
-		keys = keys[1:]
-	}
-	return strings.Join(keys[max(0, len(keys)-2):], ".")
+	keys := slices.DeleteFunc(strings.Split(path, "."), func(key string) bool { return key == "spec" || key == "template" })
+	return cmp.Or(strings.Join(keys[max(0, len(keys)-2):], "."), path)
 }

@@ -17,6 +17,8 @@ type Line struct {
 	Rows  []*poolplan.Row
 	// NamesAll is false if the line only counts some of its Clusters or pools.
 	NamesAll bool
+	// isSummary is true if the rows have different values.
+	isSummary bool
 }
 
 // Headers are the titles of the columns.
@@ -33,36 +35,56 @@ func Columns(lines []Line) []int {
 	return columns
 }
 
-// Lines returns the table, the gravest first. It has twice as many lines as the limit of other lists, and then one for
-// each kind of effect that the remaining pools have. With the limit 0, it names every pool.
+// Lines returns the table, the gravest first. It has room for twice as many lines as the limit of other lists. If that
+// is too little, the most frequent effects each get one line that sums up their pools, so that the rare ones stand out.
+// With the limit 0, it names every pool.
 func Lines(plan []poolplan.Row, limit int) []Line {
 	rows := lists.Pointers(plan)
 	if limit == 0 {
 		return LinesNamingAll(rows)
 	}
 
-	var lines []Line
-	for _, same := range groupByValues(rows) {
-		blocks := groupByNames(same)
-		if len(blocks) > limit {
-			blocks = [][]*poolplan.Row{same}
-		}
-		for _, block := range blocks {
-			lines = append(lines, lineOf(block, limit))
-		}
+	kinds := groupByEffects(rows)
+	blocks, count := make([][][]*poolplan.Row, len(kinds)), 0
+	for i, alike := range kinds {
+		blocks[i] = lists.FlatMap(groupByValues(alike), groupByNames)
+		count += len(blocks[i])
 	}
-	slices.SortStableFunc(lines, func(a, b Line) int {
-		return cmp.Or(cmp.Compare(a.Rows[0].Rank(), b.Rows[0].Rank()), cmp.Compare(len(b.Rows), len(a.Rows)))
-	})
+	isSummedUp := map[int]bool{}
+	for count > 2*limit && len(isSummedUp) < len(kinds) {
+		longest := -1
+		for i := range kinds {
+			if !isSummedUp[i] && (longest < 0 || len(blocks[i]) >= len(blocks[longest])) {
+				longest = i
+			}
+		}
+		isSummedUp[longest], count = true, count-len(blocks[longest])+1
+	}
 
-	room := 2 * limit
-	if len(lines) <= room+1 {
-		return lines
+	var lines []Line
+	for i, alike := range kinds {
+		if isSummedUp[i] && len(blocks[i]) > 1 {
+			lines = append(lines, summaryOf(alike))
+		} else {
+			lines = append(lines, lists.Map(blocks[i], func(block []*poolplan.Row) Line { return lineOf(block, limit) })...)
+		}
 	}
-	rest := lists.FlatMap(lines[room:], func(l Line) []*poolplan.Row { return l.Rows })
-	byEffects := lists.GroupBy(rest, func(r *poolplan.Row) string { return effectsInBrief(r).String() })
-	return append(lines[:room], lists.Map(byEffects, countingLine)...)
+	return lines
 }
+
+// groupByEffects groups the rows whose effects differ only in numbers, times and fields.
+func groupByEffects(rows []*poolplan.Row) [][]*poolplan.Row {
+	type kind struct {
+		effects                                     string
+		rank                                        int
+		isControlPlane, changesSize, changesVersion bool
+	}
+	return lists.GroupBy(rows, func(r *poolplan.Row) kind {
+		return kind{effectsInBrief(r).String(), r.Rank(), isControlPlane(r), r.Size.Changes, r.Version.Changes}
+	})
+}
+
+func isControlPlane(r *poolplan.Row) bool { return r.Label() == "control plane" }
 
 // namesPerLine keeps a line of a whole fleet short enough to be read, and to fit into a comment.
 const namesPerLine = 20
@@ -86,7 +108,7 @@ func groupByValues(rows []*poolplan.Row) [][]*poolplan.Row {
 		isControlPlane         bool
 	}
 	return lists.GroupBy(rows, func(r *poolplan.Row) values {
-		return values{Size(r).String(), Version(r).String(), Effects(r).String(), r.Rank(), r.Label() == "control plane"}
+		return values{Size(r).String(), Version(r).String(), Effects(r).String(), r.Rank(), isControlPlane(r)}
 	})
 }
 
@@ -106,31 +128,79 @@ func ClusterName(r *poolplan.Row) string {
 // PoolName names a pool within its Cluster.
 func PoolName(r *poolplan.Row) string { return display.JoinNonEmpty(" in ", r.Label(), r.Wrapper) }
 
-// lineOf returns the line for rows with equal values.
+// lineOf returns the line for rows with equal values, whose Clusters have the same pools.
 func lineOf(rows []*poolplan.Row, limit int) Line {
 	clusters, pools := lists.Distinct(lists.Map(rows, ClusterName)), lists.Distinct(lists.Map(rows, PoolName))
 	shownClusters, shownPools := display.FirstFew(slices.Clone(clusters), limit), display.FirstFew(slices.Clone(pools), 2*limit)
 	line := Line{Rows: rows, NamesAll: slices.Equal(clusters, shownClusters) && slices.Equal(pools, shownPools)}
-	if hasEachPair := len(clusters)*len(pools) <= len(rows); !hasEachPair {
-		shownPools, line.NamesAll = []string{display.Count(len(rows), "pool")}, false
-	}
 
 	size := Size(rows[0])
-	if len(rows) > 1 && len(size) > 0 && size.String() != unknownValue {
-		size = append(size, Span{Text: " each"})
+	if len(rows) > 1 {
+		size = sizeOfEach(rows[0])
 	}
 	line.Cells = [5]Cell{plain(strings.Join(shownClusters, ", ")), plain(strings.Join(shownPools, ", ")), size, Version(rows[0]), Effects(rows[0])}
 	return line
 }
 
-// countingLine stands for the rows that have no room, and whose effects are alike.
-func countingLine(rows []*poolplan.Row) Line {
+// summaryOf returns one line for a group of groupByEffects.
+func summaryOf(rows []*poolplan.Row) Line {
 	clusters := lists.Distinct(lists.Map(rows, ClusterName))
 	where := clusters[0]
 	if len(clusters) > 1 {
 		where = display.Count(len(clusters), "Cluster")
 	}
-	return Line{Rows: rows, Cells: [5]Cell{plain(where), plain(display.Count(len(rows), "more pool")), nil, nil, effectsInBrief(rows[0])}}
+	noun := "pool"
+	if isControlPlane(rows[0]) {
+		noun = "control plane"
+	}
+	cells := [5]Cell{plain(where), plain(display.Count(len(rows), noun)), totalSize(rows), commonVersion(rows), common(rows, Effects, effectsInBrief(rows[0]))}
+	return Line{Rows: rows, Cells: cells, isSummary: true}
+}
+
+const various = "various"
+
+// common returns the cell that all rows have, or else the fallback.
+func common(rows []*poolplan.Row, cellOf func(*poolplan.Row) Cell, fallback Cell) Cell {
+	first := cellOf(rows[0])
+	if slices.ContainsFunc(rows, func(r *poolplan.Row) bool { return !slices.Equal(cellOf(r), first) }) {
+		return fallback
+	}
+	return first
+}
+
+func totalSize(rows []*poolplan.Row) Cell {
+	from, to := 0, 0
+	for _, r := range rows {
+		before, after := cmp.Or(r.Size.From, r.Size.To), cmp.Or(r.Size.To, r.Size.From)
+		if before == nil || before.Replicas == nil || after.Replicas == nil || r.Size.Pods {
+			return common(rows, sizeOfEach, plain(various))
+		}
+		from, to = from+*before.Replicas, to+*after.Replicas
+	}
+	total := plain(display.Thousands(to))
+	if rows[0].Size.Changes {
+		total = changed(display.Thousands(from), display.Thousands(to))
+	}
+	return append(total, Span{Text: " in all"})
+}
+
+func sizeOfEach(r *poolplan.Row) Cell {
+	size := Size(r)
+	if len(size) > 0 && size.String() != unknownValue {
+		size = append(size, Span{Text: " each"})
+	}
+	return size
+}
+
+func commonVersion(rows []*poolplan.Row) Cell {
+	if !rows[0].Version.Changes {
+		return common(rows, Version, plain(various))
+	}
+	side := func(span int) string {
+		return common(rows, func(r *poolplan.Row) Cell { return Version(r)[span : span+1] }, plain(various)).String()
+	}
+	const old, changedTo = 0, 2 // The arrow is between them.
+	return changed(side(old), side(changedTo))
 }
 
 // effectsInBrief is Effects without the numbers, times and fields in which pools differ.
@@ -150,30 +220,29 @@ func effectsInBrief(r *poolplan.Row) Cell {
 
 // String returns the line for a terminal: "prod/shop: web: machines 3 -> 5; running machines: stay".
 func (l Line) String() string {
-	what := Sentence(l.Rows[0])
-	if onlyCounts := l.Cells[3] == nil; onlyCounts {
-		what = l.Cells[4].String()
+	size := Size(l.Rows[0])
+	if l.isSummary {
+		size = l.Cells[2]
 	}
-	return display.JoinNonEmpty(": ", l.Cells[0].String(), l.Cells[1].String(), what)
+	return display.JoinNonEmpty(": ", l.Cells[0].String(), l.Cells[1].String(), sentence(l.Rows[0], size, l.Cells[3], l.Cells[4]))
 }
 
 // Sentence returns a row for a terminal, without its names and without the values that stay.
-func Sentence(r *poolplan.Row) string {
-	effects := Effects(r).String()
-	if !r.Has(poolplan.UpgradedByProvider, poolplan.Created, poolplan.Refused) {
-		effects = "running machines: " + effects
-	}
-	return display.JoinNonEmpty("; ", changedValues(r), effects)
-}
+func Sentence(r *poolplan.Row) string { return sentence(r, Size(r), Version(r), Effects(r)) }
 
-// changedValues returns a text such as "machines 3 -> 5, version v1.33.1 -> v1.34.2", or "".
-func changedValues(r *poolplan.Row) string {
-	var parts []string
-	if r.Size.Changes {
-		parts = append(parts, "machines "+Size(r).String())
+func sentence(r *poolplan.Row, size, version, effects Cell) string {
+	var values []string
+	if r.Size.Pods {
+		values = append(values, size.String())
+	} else if r.Size.Changes {
+		values = append(values, "machines "+size.String())
 	}
 	if r.Version.Changes {
-		parts = append(parts, "version "+Version(r).String())
+		values = append(values, "version "+version.String())
 	}
-	return strings.Join(parts, ", ")
+	label := "running machines: "
+	if r.Has(poolplan.UpgradedByProvider, poolplan.Created) {
+		label = ""
+	}
+	return display.JoinNonEmpty("; ", strings.Join(values, ", "), label+effects.String())
 }

@@ -53,7 +53,10 @@ func (s *Reader) Compare(r *rollout.Rollout) Comparison {
 	case before.isFromCluster() && (omitsReplicas || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling)):
 		from.Replicas, to.Replicas, isRewritten = before.observed(), before.observed(), false
 	case !isRewritten && !before.isFromCluster() && s.sizeMayDrift(r, before):
-		from.Replicas, to.Replicas = nil, nil // The number in the manifest is not the real one.
+		from.Replicas = nil // The number in the manifest is not the real one.
+		if s.sizeMayDrift(r, after) {
+			to.Replicas = nil
+		}
 	case omitsReplicas && after.scaling.Autoscaled():
 		to.Replicas = nil
 	}

@@ -1,0 +1,3 @@
+package plantable
+
+import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

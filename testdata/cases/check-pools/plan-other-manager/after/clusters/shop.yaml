@@ -1,0 +1,4 @@
+apiVersion: machine.openshift.io/v1beta1
+kind: MachineSet
+metadata: {name: infra, namespace: openshift-machine-api}
+spec: {replicas: 4}
