@@ -44,6 +44,9 @@ func buildPlan(final *Verdicts, mgmtResults []mgmtResult, changes []Change, now 
 			rows = append(rows, row)
 		}
 	}
+	for _, p := range planners {
+		rows = append(rows, p.rowsOfUnjudgedReaders(hasVerdict)...)
+	}
 	for _, c := range changes {
 		if c.edit != nil && c.Disposition != Excluded && !hasVerdict[c.object.Reference()] {
 			rows = append(rows, rowsWithoutVerdict(c, final.Findings, now)...)

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
@@ -69,7 +70,7 @@ func (p *planner) partsOf(r *rollout.Rollout) []model.Reference {
 	if r.Group == "" || pool == nil {
 		return nil
 	}
-	return lists.Filter(manifest.References(pool), func(ref model.Reference) bool { return slices.Contains(r.Inputs, ref) })
+	return lists.Map(kinds.Parts(pool), func(part kinds.Part) model.Reference { return part.Reference })
 }
 
 // unappliedEdits names the edits of templates, Secrets and ConfigMaps that a machine reads only when it is created.
@@ -84,12 +85,44 @@ func (p *planner) unappliedEdits(r *rollout.Rollout, parts []model.Reference) []
 			edits = append(edits, p.editedPaths(ref, "spec")...)
 		}
 		if o := p.mgmt.Latest(ref); o != nil {
-			for _, content := range lists.Filter(kinds.NodeContent(o), func(c model.Reference) bool { return p.unapplied[c] }) {
-				edits = append(edits, content.Kind+" "+content.Name)
-			}
+			edits = append(edits, p.editedContentOf(o)...)
 		}
 	}
 	return edits
+}
+
+// editedContentOf names the edited Secrets and ConfigMaps from which a configuration makes bootstrap data.
+func (p *planner) editedContentOf(config *model.Object) []string {
+	return lists.FilterMap(provider.ContentReferencesOf(config), func(read provider.ContentReference) (string, bool) {
+		ref := model.Reference{GroupKind: model.GroupKind{Kind: read.Kind}, Namespace: cmp.Or(read.Namespace, config.Namespace), Name: read.Name}
+		old := p.mgmt.Base.Find(ref)
+		if !p.unapplied[ref] || old == nil {
+			return "", false
+		}
+		readsEdit := read.Key == "" || slices.Contains(kinds.EditedKeys(old, p.mgmt.Desired.Find(ref)), read.Key)
+		return ref.Kind + " " + ref.Name, readsEdit
+	})
+}
+
+// rowsOfUnjudgedReaders returns the rows of standalone pools whose new machines get an edit. A pool has no verdict if
+// only its Secret is edited, or if the input has only its template.
+func (p *planner) rowsOfUnjudgedReaders(hasVerdict map[model.Reference]bool) []poolplan.Row {
+	if len(p.unapplied) == 0 || p.mgmt.Base == nil {
+		return nil
+	}
+	return lists.FilterMap(p.mgmt.Base.All(), func(o *model.Object) (poolplan.Row, bool) {
+		_, isGenerated := o.Label(wellknown.TopologyOwnedLabel)
+		if !isPoolOrControlPlane(o.GroupKind()) || isGenerated || hasVerdict[o.Reference()] || !p.mgmt.ShouldReport(o) {
+			return poolplan.Row{}, false
+		}
+		r := &rollout.Rollout{Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(), Rolls: rollout.No}
+		if p.mgmt.Scope.Ambiguous(o.Reference()) {
+			r.Folder = p.mgmt.Scope.Folder
+		}
+		row, isTouched := p.rowOf(verdict.Of(r))
+		row.LacksVerdict = true
+		return row, isTouched && row.Has(poolplan.NewMachinesOnly)
+	})
 }
 
 // machineFields are the parts of a pool's own manifest that describe its machines.

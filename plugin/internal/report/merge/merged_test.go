@@ -82,3 +82,16 @@ func TestMergeReadsEveryEscapeOfJSON(t *testing.T) {
 	require.Len(t, m.Result.Findings, 1)
 	assert.Equal(t, "😀", m.Result.Findings[0].Message)
 }
+
+func TestMergeKeepsThePlansOfTheReportsThatHaveOne(t *testing.T) {
+	var withPlan bytes.Buffer
+	require.NoError(t, document.EncodeJSON(&withPlan, reporttest.Blocked(), ""))
+	m := &Merged{}
+	require.NoError(t, m.Merge([]byte(`{apiVersion: rollout-pin.dev/v1alpha1, kind: Report, command: check, rollouts: []}`), "old.yaml"))
+	require.NoError(t, m.Merge(withPlan.Bytes(), "a.json"))
+	require.NoError(t, m.Merge(withPlan.Bytes(), "again.json"))
+	m.Seal()
+
+	assert.Len(t, m.Plan, len(reporttest.Blocked().Plan))
+	assert.Contains(t, m.Text(display.Style{}), "prod/shop: jobs: running machines: deleted\n")
+}
