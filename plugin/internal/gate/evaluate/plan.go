@@ -44,8 +44,9 @@ func buildPlan(final *Verdicts, mgmtResults []mgmtResult, changes []Change, now 
 			rows = append(rows, row)
 		}
 	}
-	for _, p := range planners {
-		rows = append(rows, p.rowsOfUnjudgedReaders(hasVerdict)...)
+	readers := lists.FlatMap(planners, func(p *planner) []poolplan.Row { return p.rowsOfUnjudgedReaders(hasVerdict) })
+	for _, same := range lists.GroupBy(lists.Pointers(readers), (*poolplan.Row).Key) { // Several scopes may read one pool.
+		rows = append(rows, *same[0])
 	}
 	for _, c := range changes {
 		if c.edit != nil && c.Disposition != Excluded && !hasVerdict[c.object.Reference()] {

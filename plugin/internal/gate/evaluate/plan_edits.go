@@ -112,7 +112,7 @@ func (p *planner) rowsOfUnjudgedReaders(hasVerdict map[model.Reference]bool) []p
 	}
 	return lists.FilterMap(p.mgmt.Base.All(), func(o *model.Object) (poolplan.Row, bool) {
 		_, isGenerated := o.Label(wellknown.TopologyOwnedLabel)
-		if !isPoolOrControlPlane(o.GroupKind()) || isGenerated || hasVerdict[o.Reference()] || !p.mgmt.ShouldReport(o) {
+		if !isPoolOrControlPlane(o.GroupKind()) || isGenerated || hasVerdict[o.Reference()] || !p.mgmt.Selects(o) {
 			return poolplan.Row{}, false
 		}
 		r := &rollout.Rollout{Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(), Rolls: rollout.No}

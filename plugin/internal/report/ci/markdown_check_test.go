@@ -109,7 +109,7 @@ func TestTheCommentOnAFleetFitsOneScreen(t *testing.T) {
 	assert.Contains(t, comment, "|\n| prod/shop-0999 | web-0999 | 10 | v1.33.1 | **deleted** |\n| 999 Clusters | 999 pools | 15,390 in all | v1.33.1 | **replaced** |\n")
 	assert.Contains(t, comment, incompleteNotice)
 	unfolded := regexp.MustCompile(`(?s)<details>.*?</details>`).ReplaceAllString(comment, "")
-	assert.LessOrEqual(t, strings.Count(unfolded, "\n"), check.ScreenLines+3)
+	assert.LessOrEqual(t, len(strings.FieldsFunc(unfolded, func(r rune) bool { return r == '\n' })), check.ScreenLines)
 }
 
 func TestOnlyACutRowThatNeedsAnApprovalMakesACommentIncomplete(t *testing.T) {
