@@ -41,6 +41,9 @@ func saysMoreThanVerdict(row *poolplan.Row) bool {
 	if row.Has(poolplan.Deleted, poolplan.Refused, poolplan.Created) {
 		return false
 	}
+	if first := row.Effects[0]; first.Action == poolplan.Stay && row.Held != "" { // The paragraph says which pools are held back.
+		return row.Size.Changes || row.Version.Changes || len(first.Fields) > 0
+	}
 	return row.Size.Changes || row.Has(poolplan.Stay, poolplan.NewMachinesOnly, poolplan.UpgradedByProvider)
 }
 
