@@ -18,10 +18,10 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
@@ -33,7 +33,7 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: .ci/run full demo test test-race
   smoke:
@@ -48,7 +48,7 @@ jobs:
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true}
     - run: . hack/env.sh && go build -o bin/ ./cmd/kubectl-rollout_pin
     - run: hack/smoke.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
@@ -61,10 +61,10 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
@@ -78,10 +78,10 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
@@ -97,10 +97,10 @@ jobs:
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
@@ -113,10 +113,10 @@ jobs:
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
-    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
