@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Approver looks up recorded approvals.
@@ -22,6 +23,8 @@ type Approval struct {
 	Problem string
 	// Opens is the start of the approval's time window, if that is still in the future.
 	Opens time.Time
+	// StoredAt is the position of an approval with Opens.
+	StoredAt model.Position
 }
 
 // poolKey identifies a pool.

@@ -18,6 +18,8 @@ type Unit struct {
 	OrReview bool
 	// Note is the Because of the "not evaluated" note about the change, if that is only a part of Message.
 	Note string
+	// IsDeletion is true if the change deletes the unit or object.
+	IsDeletion bool
 	// Digest identifies the inputs of the unit.
 	Digest   string
 	Position model.Position

@@ -228,7 +228,8 @@ func TestRevertDoesNotReuseAnUpdatedApproval(t *testing.T) {
 }
 
 func TestWarningAboutAVoidedApproval(t *testing.T) {
-	start := enterManifests(t, orchardWithKey)
+	enterManifests(t, orchardWithKey)
+	start := installPreflightsElsewhere(t)
 	moreCores.merge(t, "--reason", "CHG-1", "--not-before", "2090-03-02T22:00:00Z", "--until", "4h")
 
 	// Both edits are in one pull request.
@@ -244,7 +245,8 @@ func TestWarningAboutAVoidedApproval(t *testing.T) {
 }
 
 func TestRolloutAndScaleDownKeepTheirOwnWindows(t *testing.T) {
-	start := enterManifests(t, meadowControlPlane)
+	enterManifests(t, meadowControlPlane)
+	start := installPreflightsElsewhere(t)
 	textEdit{"replicas: 5", "replicas: 3"}.merge(t, "--until", "2090-03-01T00:00:00Z")
 	textEdit{"v1.32.1", "v1.32.2"}.merge(t, "--not-before", "2090-03-02T00:00:00Z")
 	assert.Contains(t, gateSince(t, start, 0), "rollout/disjoint-windows")

@@ -22,7 +22,7 @@ const kustomizationsPerCluster = 2
 // files returns the repository without its approvals, as a txtar archive.
 func (f fleet) files() string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "-- README.md --\nRevision %d\n-- .rollout-pin.yaml --\ngateScaleDown: true\n", f.readme)
+	fmt.Fprintf(&out, "-- README.md --\nRevision %d\n-- .rollout-pin.yaml --\ngateScaleDown: true\n%s", f.readme, preflightsElsewhere)
 	for c, name := range managementClusterNames {
 		fmt.Fprintf(&out, "-- clusters/%s/sync.yaml --\n%s%s", name, historySource, historyKustomization("flux-system", "clusters/"+name))
 		for k := range kustomizationsPerCluster {

@@ -89,7 +89,7 @@ func TestMarkdownFitsAComment(t *testing.T) {
 	assert.Less(t, len(out), 65536)
 	assert.Contains(t, out, "more did not fit")
 	assert.Contains(t, out, "rollout-pin approve -f")
-	assert.Equal(t, strings.Count(out, "<details>"), strings.Count(out, "</details>"))
+	assert.Equal(t, strings.Count(out, "<details"), strings.Count(out, "</details>"))
 }
 
 func TestTemplateChangeMasksSecretVariables(t *testing.T) {

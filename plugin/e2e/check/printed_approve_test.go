@@ -198,7 +198,8 @@ func TestNamingARenderedRelease(t *testing.T) {
 
 	approveWorkTree(t, "apps", "--not-before", "2090-03-01")
 	approveWorkTree(t, "agent", "*")
-	assert.Contains(t, gateSince(t, "HEAD", 0), "2090-03-01", "the pool keeps its window")
+	assert.Contains(t, gateSince(t, "HEAD", 1), "opens at 2090-03-01", "the pool keeps its window")
+	gateSince(t, "HEAD", 0, "--now", "2090-03-01T00:00:00Z")
 
 	got := program.Run(t, "approve", "--base-ref", "HEAD", "--reason", "reviewed", "HelmRelease/tools/agnet", "*")
 	assert.Equal(t, 2, got.Code)

@@ -133,6 +133,7 @@ func TestChangeBesideAWaitingChange(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			sweep.SkipUnlessIncluded(t)
 			enterHistory(t, tc.files)
+			installPreflightsElsewhere(t)
 			applyReplacements(t, tc.merged)
 			assert.Contains(t, approveWorkTree(t, tonight...), "Approved from")
 			commitEdits(t, nil)
@@ -147,6 +148,7 @@ func TestChangeBesideAWaitingChange(t *testing.T) {
 
 func TestMovingOneOfTwoWaitingWindows(t *testing.T) {
 	enterHistory(t, prunedFolder.and(edits{"pools/all.yaml": hostedCluster("east") + "---\n" + hostedCluster("west")}))
+	installPreflightsElsewhere(t)
 	moreCores.merge(t, "--not-before", "2090-03-01T10:00:00Z", "--until", "4h")
 	file := runGit(t, "ls-files", "rollout-approvals/*east*")
 

@@ -145,7 +145,7 @@ var rulesWhoseExampleNeedsBase = []string{
 	"admission/order", "rollout/stuck", "rollout/no-room", "rollout/not-covered",
 	// These run only under a gate, which callWithoutBase removes.
 	"rollout/not-allowed", "rollout/not-known", "rollout/too-many", "rollout/stale-approval", "rollout/disjoint-windows", "rollout/approval-voided",
-	"rollout/waits-for-window", "rollout/too-many-together",
+	"rollout/window-not-open", "rollout/waits-for-window", "rollout/too-many-together",
 }
 
 // TestRulesThatFallSilentWithoutBaseAreMarked finds a rule that lacks NeedsBase, which the function would

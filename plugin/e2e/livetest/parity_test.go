@@ -31,6 +31,9 @@ const (
 	notKnown   = "rollout/not-known"
 )
 
+// beforeWindow is the answer to a commit whose window has not opened. The repository of the test has no Job.
+var beforeWindow = answer{"rollout/window-not-open", exception{paths: preflights, blockedBy: notAllowed, because: "a preflight refuses the approval itself"}}
+
 // parityRow is one commit. The zero value of an answer means that all paths pass.
 type parityRow struct {
 	name string
@@ -149,7 +152,7 @@ var editRows = []parityRow{
 	},
 	{
 		name: "an approval for a later window", change: newVersion, want: rolls, approve: []string{"--not-before", "2999-01-01T00:00:00Z"},
-		wantApproved: answer{except: exception{paths: preflights, blockedBy: notAllowed, because: "the commit may be merged before its window opens, but not applied"}},
+		wantApproved: beforeWindow,
 	},
 	{name: "a scale-up of a topology", part: "topology", change: fileEdits{"clusters/mill.yaml": {"replicas: 4", "replicas: 6"}}},
 	{name: "an upgrade of a topology", part: "topology", change: fileEdits{"clusters/mill.yaml": {"v1.33.2", "v1.33.3"}}, want: rolls},

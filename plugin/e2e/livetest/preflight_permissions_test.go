@@ -73,7 +73,7 @@ var permissionRows = []parityRow{
 	},
 	{
 		name: "a permitted rollout that is approved for a later window", before: shopMayRoll, change: newVersion, approvedFirst: []string{"--not-before", "2999-01-01T00:00:00Z"},
-		want: answer{except: exception{paths: preflights, blockedBy: notAllowed, because: "the commit may be merged before its window opens, but not applied"}},
+		want: beforeWindow, wantApproved: beforeWindow,
 	},
 	{
 		name:   "a permission that a commit adds for itself",

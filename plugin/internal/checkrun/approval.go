@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/check"
 )
@@ -35,15 +36,15 @@ type Approvals struct {
 
 	// These are the approvals among the manifests, after and before the change.
 	inHeadManifests, inBaseManifests []*model.Object
-	// enforceWindows makes an approval count only within its time window. Flux and Argo CD hooks set it.
-	enforceWindows bool
+	// inPreflight is set by the Flux and Argo CD hooks, in which an approval counts only within its time window.
+	inPreflight bool
 }
 
 // gateApprovals returns the approvals that count in this run, and adds those among the manifests to the
 // ledger. The ledger also gets those of the base, to tell which approvals the change adds.
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
-		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
+		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, InPreflight: a.inPreflight,
 		Mask:      req.Mask,
 		CountOnly: req.runsFromCommandLine(), // Only other runs print each unapproved rollout; see approveCommands.
 	}
@@ -72,7 +73,8 @@ func (req *Request) addGateNotes(doc *check.Check, c *comparison, evaluation *ev
 	if len(gateResult.ApprovedUnits) > 0 {
 		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), maxNamesInMessage)+".")
 	}
-	if windowStarts := gateResult.Windows; len(windowStarts) > 0 {
+	lacksPreflight := func(f *model.Finding) bool { return f.Rule == delivery.WindowNotOpenID && f.Suppressed == nil }
+	if windowStarts := gateResult.Windows; len(windowStarts) > 0 && !slices.ContainsFunc(doc.Findings(), lacksPreflight) {
 		last := slices.MaxFunc(windowStarts, time.Time.Compare).UTC().Format(time.RFC3339)
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight Jobs block this change until "+last+".")
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -33,6 +34,9 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	approvals, err := req.gateApprovals(c.approvals)
 	if err != nil {
 		return nil, err
+	}
+	if !c.approvals.inPreflight {
+		approvals.FindPreflights = sync.OnceValue(func() []evaluate.Preflight { return req.findPreflights(ctx, c.change) })
 	}
 	options.Approvals = approvals
 	options.Acceptance = req.acceptance(ctx, c)

@@ -79,7 +79,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	approvals := s.next.Approvals
-	approvals.enforceWindows = true
+	approvals.inPreflight = true
 	skipsUnchangedReleases := plan.IdleReleases > 0
 	c := &comparison{
 		change:         change,

@@ -82,6 +82,9 @@ If a pool already has a valid approval, approve leaves that approval unchanged, 
 pool or set a maintenance window with --not-before or --until. If a new approval replaces one whose
 window has not opened yet, the new one keeps that window, unless you set another.
 
+Only a preflight can hold a merged change back until its window opens. If the repository has none
+for the change, check fails until then.
+
 If the change would void a merged approval although the pool's machines are not affected, approve
 updates that approval, so that both commits can be applied together.
 
@@ -211,7 +214,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	}
 	o.printRenderedReleases(run)
 	o.printFindings(run, plan)
-	return nil
+	return o.printUnheldWindows(run, store, plan)
 }
 
 // editStore carries out a plan in memory. It returns the plan with its reasons and windows, and the files to write.
@@ -274,7 +277,8 @@ func (o *approveOptions) secretKeyMatcher(run *gateRun) func(key string) bool {
 type gateRun struct {
 	checkrun.Request
 	ledger *approval.Ledger
-	// report and managementClusters are empty if no change is compared.
+	// report, evaluation and managementClusters are empty if no change is compared.
+	evaluation         *evaluate.Result
 	report             *check.Check
 	managementClusters []*approval.Matcher
 	// preflights are the repository's hooks for Argo CD.
@@ -324,7 +328,7 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	run := &gateRun{Request: req, ledger: result.Ledger, managementClusters: result.Evaluation.Gate.Targets}
+	run := &gateRun{Request: req, ledger: result.Ledger, evaluation: result.Evaluation, managementClusters: result.Evaluation.Gate.Targets}
 	run.predictions, run.namedRules = result.Evaluation.Predictions, namedRules
 	run.preflights = findPreflights(ctx, run, result.Change)
 	run.releases, err = findNamedReleases(ctx, req, result, o.subjectNames(run))

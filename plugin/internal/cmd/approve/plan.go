@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
@@ -152,6 +153,7 @@ func nameOf(r rollout.Rollout) poolname.Pool {
 // ConfigMap for all pools of a Cluster.
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
+	record.subject = needed.Subject
 	record.namedAfter = needed.Namespace + "/" + needed.Owner
 	record.Sources = append(record.Sources, needed.inherited...)
 	record.deletedCluster, record.deliveredBy, record.pace = needed.deletedCluster, needed.deliveredBy, needed.pace
@@ -194,8 +196,9 @@ func requireMatches(selectors []selector, needed []neededApproval, predictions [
 	return nil
 }
 
+// failsDespiteApproval leaves out the findings about windows, because they are about the approvals before this run.
 func failsDespiteApproval(f *model.Finding) bool {
-	return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
+	return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule) && f.Rule != delivery.WindowNotOpenID
 }
 
 // recordsFromDigests reads the arguments POOL@DIGEST, which the user has copied from the log of the

@@ -35,7 +35,7 @@ func (o *approveOptions) print(plan approvalPlan, store *approvalStore, edits []
 		fmt.Fprintln(o.Out, "Nothing to approve.")
 	}
 	o.printList(approved+describeWindow(o.windowStart, o.windowEnd)+":", lists.Map(plan.toWrite, describeRecord))
-	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.Entry) }))
+	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.printedEntry()) }))
 	o.printList(update+" these merged approvals, so that they stay valid:", lists.Distinct(lists.Map(updated, describeEntry)))
 	o.printList(removed, lists.Map(dropped, describeEntry))
 	o.printWindows(plan.keptWindows, lostWindows(dropped, plan.toWrite, store.now), store.now)
@@ -98,14 +98,34 @@ func (o *approveOptions) warn(text string) {
 }
 
 func describeRecord(r approvalRecord) string {
-	if r.deletedCluster != "" {
+	switch {
+	case r.deletedCluster != "":
 		return describeSubject(r.Entry) + ", with the whole Cluster " + r.deletedCluster
+	case leavesNoMachines(r.Entry):
+		return describeSubject(r.Entry)
 	}
-	return describeSubject(r.Entry) + r.pace
+	return describeSubject(r.printedEntry()) + r.pace
+}
+
+// printedEntry says "delete" for a deleted object with an unknown effect, whose stored action is "apply".
+func (r approvalRecord) printedEntry() approval.Entry {
+	e := r.Entry
+	if r.subject.IsDeletion {
+		e.Action = approval.Delete
+	}
+	return e
+}
+
+// leavesNoMachines reports whether a pool that rolls also goes to zero, so that none of its machines is replaced.
+func leavesNoMachines(e approval.Entry) bool {
+	return e.Action == approval.Replace && e.ScaleDownTo != nil && *e.ScaleDownTo == 0
 }
 
 func describeSubject(e approval.Entry) string {
-	text := strings.TrimSpace(string(e.Action) + " " + e.Subject)
+	if leavesNoMachines(e) {
+		e.Action = approval.ScaleDown
+	}
+	text := strings.TrimSpace(string(e.Action) + " " + approval.PrintedSubject(e.Subject))
 	if e.Target != "" {
 		text += " in " + e.Target
 	}

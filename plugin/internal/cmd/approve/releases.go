@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/report/document"
 )
@@ -94,7 +95,8 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 
 // mustReachCI also selects the warnings that fail the check because of the setting failOn.
 func (run *gateRun) mustReachCI(f *model.Finding) bool {
-	return failsDespiteApproval(f) || !gate.Approvable(f.Rule) && document.Context{FailOn: run.report.FailOn}.Fails(f)
+	endsWithApproval := gate.Approvable(f.Rule) || f.Rule == delivery.WindowNotOpenID
+	return failsDespiteApproval(f) || !endsWithApproval && document.Context{FailOn: run.report.FailOn}.Fails(f)
 }
 
 // hidesFailureFromCI reports whether the author's report has a failure that CI lacks, such as a skipped minor

@@ -40,14 +40,15 @@ func lostWindows(dropped []approval.Entry, written []approvalRecord, now time.Ti
 	})
 }
 
-// printWindows says what became of the windows of the replaced entries. Copies of the GitHub action up to v0.22.0
-// read the headings of a dry run.
+// printWindows says what became of the windows of the replaced entries.
 func (o *approveOptions) printWindows(kept, lost []approval.Entry, now time.Time) {
 	keep, drop := "Kept", "Dropped"
 	if o.isProposal() {
 		keep, drop = "Would keep", "Would drop"
 	}
-	describe := func(e approval.Entry) string { return e.Subject + describeWindow(e.NotBefore, e.Until) }
+	describe := func(e approval.Entry) string {
+		return approval.PrintedSubject(e.Subject) + describeWindow(e.NotBefore, e.Until)
+	}
 
 	o.printList(keep+" these maintenance windows, which have not opened yet:", lists.Distinct(lists.Map(kept, describe)))
 	if len(kept) > 0 {
@@ -55,7 +56,7 @@ func (o *approveOptions) printWindows(kept, lost []approval.Entry, now time.Time
 		if o.offerFor != "" {
 			again = "run approve yourself"
 		}
-		fmt.Fprintln(o.Out, "A preflight holds the rollout back until then. To start earlier, "+again+" with --not-before TIME, or with --not-before 0s to start at once.")
+		fmt.Fprintln(o.Out, "The rollout is approved only from then on. To start earlier, "+again+" with --not-before TIME, or with --not-before 0s to start at once.")
 	}
 	o.printList(drop+" these maintenance windows:", lists.Distinct(lists.Map(lost, func(e approval.Entry) string {
 		if e.NotBefore.After(now) {

@@ -23,6 +23,8 @@ import (
 // approvalRecord is an approval entry, with the namespace and name of the ConfigMap that stores it.
 type approvalRecord struct {
 	approval.Entry
+	// subject is empty for an entry that is made from a digest.
+	subject                  approval.Subject
 	namespace, configMapName string
 	// deliveredDir is a folder that only the pool's Application delivers, or "" if none is known.
 	deliveredDir string

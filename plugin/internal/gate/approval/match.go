@@ -44,7 +44,8 @@ type Matcher struct {
 	// Live is true when the base is a cluster. Secret references may be resolved there, and the
 	// target's name in the repository is unknown.
 	Live bool
-	// EnforceWindows refuses an approval whose window has not opened.
+	// EnforceWindows refuses an approval whose window has not opened, as a preflight must. In CI, such an approval
+	// counts, and another rule asks whether a preflight will hold the change back.
 	EnforceWindows bool
 
 	// skipsMarked is true in the result of Unmarked.
@@ -219,5 +220,5 @@ func (m *Matcher) checkWindow(e Entry) gate.Approval {
 	case m.EnforceWindows:
 		return gate.Approval{Problem: "the approval window opens at " + e.NotBefore.UTC().Format(time.RFC3339), Opens: e.NotBefore}
 	}
-	return gate.Approval{Reason: e.Reason, Opens: e.NotBefore}
+	return gate.Approval{Reason: e.Reason, Opens: e.NotBefore, StoredAt: e.Position}
 }

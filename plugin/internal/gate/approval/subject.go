@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"path"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -27,6 +29,8 @@ type Subject struct {
 
 	// These fields are for a unit.
 
+	// IsDeletion is true if the change deletes the object. The action is Apply even then, because digests cover it.
+	IsDeletion bool
 	// unitDigest covers what the unit would be rendered from.
 	unitDigest string
 	// supplements are further inputs, such as a values file, that the approvals of earlier releases did not cover.
@@ -34,6 +38,9 @@ type Subject struct {
 
 	// These fields are for a pool.
 
+	// definition is the object that defines the pool, and inputs are its templates, class and the like.
+	definition model.Reference
+	inputs     []model.Reference
 	// excerpts returns, for each of the pool's manifests, the fields whose edit can replace machines.
 	excerpts func() []*excerpt
 	// upgrade identifies the controller upgrade that rolls the pool, if there is one.
@@ -61,6 +68,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
 		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collectWithKubectlReading(r) }),
 	}
+	s.definition, s.inputs = definitionOf(r), r.Inputs
 	s.isLargePool = isLargePool(r, m.Change.Base.Find(definitionOf(r)))
 	if m.OwnerState != nil {
 		s.ownerState = m.OwnerState(r)
@@ -95,7 +103,7 @@ func (m *Matcher) withSupplements(s Subject) Subject {
 func UnitSubject(u gate.Unit) Subject {
 	s := Subject{
 		ID: u.Kind + "/" + u.Namespace + "/" + u.Name, Target: u.Target, Action: Apply, Namespace: u.Namespace, Owner: u.Name,
-		names: []string{u.Name, u.Kind + "/" + u.Name}, unitDigest: u.Digest, excerpts: noExcerpts,
+		names: []string{u.Name, u.Kind + "/" + u.Name}, unitDigest: u.Digest, excerpts: noExcerpts, IsDeletion: u.IsDeletion,
 	}
 	if u.Wrapper != "" { // Two Policies may give different clusters an object of the same name.
 		s.ID += "/in/" + u.Wrapper
@@ -104,6 +112,17 @@ func UnitSubject(u gate.Unit) Subject {
 	}
 	return s
 }
+
+// Inputs returns the objects whose edit can roll the pool. A unit has none.
+func (s Subject) Inputs() []model.Reference {
+	if s.definition == (model.Reference{}) {
+		return nil
+	}
+	return append([]model.Reference{s.definition}, s.inputs...)
+}
+
+// PrintedSubject returns the ID of a subject for a reader, without the empty namespace of "NodePool//general".
+func PrintedSubject(id string) string { return strings.ReplaceAll(id, "//", "/") }
 
 func noExcerpts() []*excerpt { return nil }
 

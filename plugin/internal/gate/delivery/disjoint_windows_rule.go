@@ -24,7 +24,7 @@ data:
       digest: 9543935cfc9b40e758bf20472ee75d9e
 `)
 	return model.Example{
-		Args: "check -f new.yaml --base base.yaml --prune --require-approval --now 2030-03-01T00:00:00Z",
+		Args: "check -f new.yaml --base base.yaml --prune --require-approval --now 2030-03-02T00:00:00Z",
 		Files: "-- new.yaml --\n" + examplePool("prod-md-0", "prod") + "---\n" + approvals +
 			"-- base.yaml --\n" + examplePool("prod-md-0", "prod") + "---\n" + examplePool("prod-md-1", "prod") + "---\n" + examplePool("prod-md-2", "prod"),
 	}
@@ -33,7 +33,7 @@ data:
 var disjointWindows = model.Meta{
 	ID: "rollout/disjoint-windows", Severity: model.Warning,
 	Title:  "The time windows of the approvals in one sync never overlap",
-	Why:    "An approval can be limited to a time window. If you run the gate as a preflight Job before each Flux or Argo CD sync, the Job blocks the whole sync until the windows of all approvals are open at the same time. If one window closes before another opens, the change passes in CI but is never applied, and it also blocks every later commit. A merged change whose window has not opened yet belongs to the same sync.",
+	Why:    "An approval can be limited to a time window. If you run the gate as a preflight Job before each Flux or Argo CD sync, the Job blocks the whole sync until the windows of all approvals are open at the same time. If one window closes before another opens, the change is never applied, and it also blocks every later commit. A merged change whose window has not opened yet belongs to the same sync.",
 	Fix:    "Approve all pools for the same time window, or split the change into one pull request for each window, and merge each after the previous one has synced.",
 	Source: "our own: Flux and Argo CD apply a revision as a whole",
 	Fails:  twoWindowsExample("2030-03-09T00:00:00Z"),

@@ -9,7 +9,10 @@ import (
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Meta {
-	return []model.Meta{unstable, onlyInBase, scaleDown, noneAvailable, notCovered, disjointWindows, waitsForWindow, tooManyTogether, approvalVoided, missingTemplate, chartNotBumped, appliedTwice}
+	return []model.Meta{
+		unstable, onlyInBase, scaleDown, noneAvailable, notCovered, windowNotOpen, disjointWindows, waitsForWindow,
+		tooManyTogether, approvalVoided, missingTemplate, chartNotBumped, appliedTwice,
+	}
 }
 
 func examplePool(name, template string) string {

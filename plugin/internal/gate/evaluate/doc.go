@@ -14,6 +14,8 @@
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //	waiting.Warnings
 //	               warns of merged changes that wait for their windows in the same sync
+//	waiting.WithoutPreflight
+//	               fails an approved change that nothing would hold back until its window opens
 //
 // The other packages below this one are the steps of evaluateManagementCluster:
 //

@@ -133,7 +133,7 @@ func (a Approvals) load(in *gate.Input) error {
 func (g *gatekeeper) recordWindowOrPending(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
 	switch {
 	case !answer.Opens.IsZero():
-		result.Windows = append(result.Windows, answer.Opens)
+		result.addWaits(approval.Wait{Subject: s, Opens: answer.Opens, StoredAt: answer.StoredAt})
 	case !permitted:
 		result.Unapproved++
 		if !g.approvals.CountOnly {

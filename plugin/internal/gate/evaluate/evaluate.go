@@ -113,6 +113,15 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	gateOutput.Merge(model.Result{Findings: warnings})
+
+	// An approval counts before its window opens, so something else must hold the change back until then.
+	gateOutput.approvals.addWaits(waitsOfPredictions(predictions)...)
+	windows := windowCheck{change: change, findPreflights: options.Approvals.FindPreflights, suppress: options.Acceptance.Suppress}
+	unheld, err := windows.findings(gateOutput.approvals.waits)
+	if err != nil {
+		return nil, err
+	}
+	gateOutput.Merge(model.Result{Findings: unheld})
 	gateOutput.reportUnprunedAsPossible()
 
 	result := &Result{
@@ -127,6 +136,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Files:              counts,
 		RefusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,
+		windows:            windows,
 	}
 	for _, evaluated := range mgmtResults {
 		result.acceptors = append(result.acceptors, evaluated.acceptor)
@@ -145,11 +155,6 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	if base := mgmtResults[0].mgmt.Base; base != nil && slices.ContainsFunc(base.All(), ownership.IsFromCluster) {
 		result.Findings = withManualEditRemedies(result.Findings, mgmtResults[0], options.Acceptance.Rules)
 		result.NotEvaluated = append(result.NotEvaluated, topologyReplicasNotes(mgmtResults[0])...)
-	}
-	for _, p := range predictions {
-		if !p.Approval.Opens.IsZero() {
-			result.Gate.Windows = append(result.Gate.Windows, p.Approval.Opens)
-		}
 	}
 	result.Merge(describeChanges(changes))
 	result.Merge(gaps.DescribeAssumptions(unrendered))

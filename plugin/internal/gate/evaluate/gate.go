@@ -217,7 +217,7 @@ func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
 		Now:            g.now,
 		GeneratingSet:  g.applicationSetKey,
 		Supplements:    g.digests.supplements,
-		Live:           g.approvals.EnforceWindows, // that is set for preflights, whose base is the live cluster
-		EnforceWindows: g.approvals.EnforceWindows,
+		Live:           g.approvals.InPreflight, // Its base is the live cluster
+		EnforceWindows: g.approvals.InPreflight,
 	}
 }

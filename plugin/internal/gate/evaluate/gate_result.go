@@ -12,8 +12,11 @@ type Approvals struct {
 	Ledger *approval.Ledger
 	// OnlyLedger disregards the approvals that come with the input.
 	OnlyLedger bool
-	// EnforceWindows is for preflights inside the cluster: an approval counts only while its window is open.
-	EnforceWindows bool
+	// InPreflight is true for the gate inside the cluster, where an approval counts only while its window is open.
+	InPreflight bool
+	// FindPreflights lists the Jobs that hold a merged change back until its window opens. Without it, nothing asks
+	// whether there is one.
+	FindPreflights func() []Preflight
 	// CountOnly leaves GateResult.Pending empty, which is large for a fleet.
 	CountOnly bool
 	// WithoutBaseline saves the work of naming each finding as the baselines of earlier releases did.
@@ -40,6 +43,8 @@ type GateResult struct {
 	ApprovedUnits []string
 	// Windows are the start times of the approval windows that have not opened.
 	Windows []time.Time
+	// waits are the approvals with those windows.
+	waits []approval.Wait
 }
 
 func (r *GateResult) merge(other GateResult) {
@@ -47,5 +52,11 @@ func (r *GateResult) merge(other GateResult) {
 	r.Pending = append(r.Pending, other.Pending...)
 	r.Unapproved += other.Unapproved
 	r.ApprovedUnits = append(r.ApprovedUnits, other.ApprovedUnits...)
-	r.Windows = append(r.Windows, other.Windows...)
+	r.addWaits(other.waits...)
+}
+
+func (r *GateResult) addWaits(waits ...approval.Wait) {
+	for _, w := range waits {
+		r.Windows, r.waits = append(r.Windows, w.Opens), append(r.waits, w)
+	}
 }

@@ -190,7 +190,7 @@ func TestMaintenanceWindows(t *testing.T) {
 				entries[i].NotBefore, entries[i].Until = day(window[0]), day(window[1])
 			}
 			options := gateOptions(recorded(t, entries))
-			options.Approvals.EnforceWindows = c.hook
+			options.Approvals.InPreflight = c.hook
 			result, err := evaluate.Run(wholeFolders(t, c.want.change), options)
 			require.NoError(t, err)
 			c.want.check(t, result)

@@ -68,7 +68,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 			Digest:   r.digest(mgmt, c),
 		},
 	}
-	needed.request.ManagementCluster = entry.managementCluster
+	needed.request.ManagementCluster, needed.request.IsDeletion = entry.managementCluster, c.action == deleted
 	if c.outcome != nil && slices.ContainsFunc(c.outcome.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.HasOnlyOtherManagers() }) {
 		needed.chartApprovals = chartRequestsCovering(mgmt.Scope, r.digests, o.Reference())
 	}

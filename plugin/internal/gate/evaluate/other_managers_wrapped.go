@@ -210,7 +210,8 @@ func entryOfWrapped(changes []wrappedChange, options Options) Change {
 		Kind: entry.Kind, Namespace: entry.Namespace, Name: entry.Name, Wrapper: w.id, Target: entry.Target,
 		Object: entry.object, Position: entry.Position, ManagementCluster: entry.managementCluster,
 		Message: strings.TrimSuffix(entry.Title(), "/") + ": " + entry.Reason, Note: entry.Reason, OrReview: true,
-		Digest: manifest.Hash(lists.Map(parts, options.Approvals.mask)...),
+		Digest:     manifest.Hash(lists.Map(parts, options.Approvals.mask)...),
+		IsDeletion: slices.ContainsFunc(changes, func(c wrappedChange) bool { return c.action == deleted }),
 	}}
 	if len(changes) == 1 && changes[0].new != nil {
 		entry.needed.annotation, _ = changes[0].new.Annotation(gate.AllowAnnotation)

@@ -73,7 +73,7 @@ func predictionMatcher(mgmt management.Cluster, options Options) *approval.Match
 		Ledger: approvals.Ledger, Change: in, Mask: approvals.mask, Now: options.Now,
 		WrittenManifest: func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) },
 		Live:            basisOf(mgmt) != approval.Manifests,
-		EnforceWindows:  approvals.EnforceWindows,
+		EnforceWindows:  approvals.InPreflight,
 	}
 }
 

@@ -39,4 +39,5 @@ type Result struct {
 	IfAccepted *Result
 
 	acceptors []*acceptor
+	windows   windowCheck
 }

@@ -79,6 +79,7 @@ func unitEntryForGap(g Gap) Change {
 	c.needed = &neededApproval{request: approvalRequest{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
 		Message: g.Message, How: advice.Text, OrReview: advice.OrReview, Digest: g.ApprovalDigest, Position: g.Position,
+		IsDeletion: g.InBase && u.IsRemoved(),
 	}}
 	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
 	if g.CoveringDigest != "" {

@@ -46,8 +46,7 @@ func accountForUnreadInstallers(mgmt management.Cluster, options Options) ([]Cha
 // checked the earlier syncs, so a wrapper without any approval, such as an ordinary Policy, held no pool.
 func mayHaveInstalledPools(removal approvalRequest, approvals Approvals) bool {
 	kind := removal.Object.GroupKind()
-	isPreflight := approvals.EnforceWindows
-	if isPreflight && manifest.IsWrapper(kind) {
+	if approvals.InPreflight && manifest.IsWrapper(kind) {
 		return len(approvals.Ledger.Entries(approval.UnitSubject(removal).ID, "")) > 0
 	}
 	return inventory.IsInstaller(kind)
@@ -59,7 +58,7 @@ func unreadInstallerChange(ref model.Reference, reason string) Change {
 	entry.object = inventory.ObjectWithOnlyName(ref)
 	entry.needed = &neededApproval{request: approvalRequest{
 		Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
-		Message: entry.Title() + ": " + reason, Note: reason, OrReview: true,
+		Message: entry.Title() + ": " + reason, Note: reason, OrReview: true, IsDeletion: true,
 		Digest: gaps.RemovalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
 	}}
 	return entry

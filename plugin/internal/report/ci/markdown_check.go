@@ -41,7 +41,8 @@ func (m *markdown) writeCheck(d *check.Check) {
 	m.writePools(d)
 
 	findings := m.findingListsOf(d)
-	m.writeFindingList("Findings", errorsBudget, findings.errors)
+	shownInFull := m.writeFindingList("Findings", errorsBudget, findings.errors)
+	endOfFindings := m.Len()
 
 	steps := check.NextSteps(d, m.Style)
 	offersApproval := slices.ContainsFunc(steps, func(s check.Step) bool { return s.Command != "" || len(s.AcceptCommands) > 0 })
@@ -60,6 +61,7 @@ func (m *markdown) writeCheck(d *check.Check) {
 	m.writeFolded(display.Count(len(slices.Concat(findings.infos...)), "info"), "", collapsedBudget, lists.FlatMap(findings.infos, m.findingItems))
 	m.writeFolded(display.Count(len(slices.Concat(findings.suppressed...)), "finding")+" suppressed", "", collapsedBudget, lists.FlatMap(findings.suppressed, m.findingItems))
 	m.writeFolded("Not evaluated: "+notes.FoldedTitle(), "", collapsedBudget, lists.Map(notes.Folded(), m.noteItem))
+	m.insertCutChanges(endOfFindings, findings, shownInFull)
 }
 
 // writeNext gives the commands their own budget, so that other steps cannot push them out.

@@ -38,7 +38,8 @@ func (m *markdown) writePlan(plan []poolplan.Row) (isNamed map[poolplan.Key]bool
 	return isNamed
 }
 
-// writeRestOfPlan names the other pools in a folded table. It reports whether each that needs an approval had room.
+// writeRestOfPlan names the other pools in a table, which is folded unless it has a deletion that needs an approval.
+// It reports whether each pool that needs an approval had room.
 func (m *markdown) writeRestOfPlan(plan []poolplan.Row, isNamed map[poolplan.Key]bool) (isComplete bool) {
 	rest := lists.Filter(lists.Pointers(plan), func(row *poolplan.Row) bool { return !isNamed[row.Key()] })
 	if len(rest) == 0 {
@@ -46,7 +47,11 @@ func (m *markdown) writeRestOfPlan(plan []poolplan.Row, isNamed map[poolplan.Key
 	}
 	lines := plantable.LinesNamingAll(rest)
 	head, rows := planTable(lines)
-	m.printf("\n<details><summary>The names of %s</summary>\n\n%s", display.Count(len(rest), "pool"), head)
+	attribute := ""
+	if slices.ContainsFunc(rest, func(row *poolplan.Row) bool { return row.NeedsApproval && row.Has(poolplan.Deleted) }) {
+		attribute = " open"
+	}
+	m.printf("\n<details%s><summary>The names of %s</summary>\n\n%s", attribute, display.Count(len(rest), "pool"), head)
 	written := m.writeWithinBudget(omittedBudget, rows)
 	m.printf("\n</details>\n")
 
