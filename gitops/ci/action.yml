@@ -55,13 +55,13 @@ runs:
   - name: Restore the build
     id: build
     if: steps.plugin.outputs.key
-    uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
   - name: Install Go
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
-    uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+    uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
     with: {go-version: "1.27", check-latest: true, cache: false}
   - name: Install
     shell: bash
@@ -77,14 +77,14 @@ runs:
       echo "$RUNNER_TEMP/rollout-pin-bin" >>"$GITHUB_PATH"
   - name: Save the build
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
-    uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
   - name: Restore charts
     id: cache
     if: inputs.fetch == 'true'
-    uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}
@@ -122,6 +122,7 @@ runs:
       OFFER_FORM: ${{ inputs.approve == 'true' && 'box' || 'paste' }}
       PULL_REQUEST: ${{ github.event.pull_request.number }}
       BRANCH: ${{ github.event.pull_request.head.ref }}
+      DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
       BRANCH_COMMIT: ${{ github.event.pull_request.head.sha }}
     run: |
       base=${BASE:-${QUEUE_BASE:-origin/${GITHUB_BASE_REF:?set the input base outside of pull requests and merge queues}}}
@@ -154,7 +155,7 @@ runs:
       exit "$status"
   - name: Save charts
     if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
-    uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}
@@ -169,4 +170,4 @@ runs:
       BRANCH_COMMIT: ${{ github.event.pull_request.head.sha }}
     run: |
       bash "$GITHUB_ACTION_PATH/comment.sh" "$RUNNER_TEMP/rollout-pin.md" ||
-        echo "::warning::The pull request comment was not updated. The job needs the permission pull-requests: write."
+        echo "::warning::The pull request comment was not updated. If the log shows the status 403, give the job the permission pull-requests: write."

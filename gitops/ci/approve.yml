@@ -73,6 +73,10 @@ jobs:
         api -o pull "$repository/pulls/$number" || refuse "the pull request could not be read. $retry"
         [ "$(jq -r .state pull)" = open ] || refuse "the pull request is closed."
         [ "$(jq -r .head.repo.full_name pull)" = "$GITHUB_REPOSITORY" ] || refuse "the branch is in a fork."
+        # The reviewer has not seen the hidden files. In a promotion from main to prod, a commit would deploy them unreviewed.
+        default_branch=$(jq -r '.base.repo.default_branch // ""' pull)
+        [ "$(jq -r .head.ref pull)" != "${default_branch:-$(event .repository.default_branch)}" ] ||
+          refuse "this job never commits to the default branch. Run approve on another branch, and open a pull request from that."
         [ "$(jq -r .head.sha pull)" = "$(jq -r .commit offer)" ] || refuse "the branch has a newer commit than this report. Wait for the report on that commit."
 
         # With expectedHeadOid, GitHub also refuses a push that arrives from now on.

@@ -20,14 +20,17 @@ api() { curl -fsS --max-time 60 -H "@$work/headers" "$@"; }
 } | jq -Rs '{body: .[:65536]}' >"$work/new"
 send() { api -X "$1" --data-binary "@$work/new" -o /dev/null "$2"; }
 
-id=
+# There are several comments only if an earlier run could not delete one.
+: >"$work/own"
 for page in $(seq 50); do
   api -o "$work/page" "$issues/$PULL_REQUEST/comments?per_page=100&page=$page"
   # Anyone can copy the marker, so the author counts too.
-  jq --arg marker "$marker" 'first(.[] | select(.user.login == "github-actions[bot]" and (.body | startswith($marker))))' "$work/page" >"$work/old"
-  id=$(jq .id "$work/old")
-  [[ -z $id && $(jq length "$work/page") == 100 ]] || break
+  jq -c --arg marker "$marker" '.[] | select(.user.login == "github-actions[bot]" and (.body | startswith($marker)))' "$work/page" >>"$work/own"
+  [ "$(jq length "$work/page")" = 100 ] || break
 done
+tail -n 1 "$work/own" >"$work/old"
+id=$(jq .id "$work/old")
+outdated=$(sed '$d' "$work/own" | jq .id)
 
 unticked() { jq -r .body "$1" | tr -d '\r' | sed 's/^- \[[xX]\] /- [ ] /'; }
 without_commit() { unticked "$1" | sed '/^<sub>Checked commit /d'; }
@@ -39,8 +42,13 @@ elif [ "$(unticked "$work/old")" = "$(unticked "$work/new")" ]; then
 elif grep -qsE '^(<!-- rollout-pin-offer |<details><summary><b>Or approve in the browser)' "$1" &&
   [ "$(without_commit "$work/old")" != "$(without_commit "$work/new")" ]; then
   # A reviewer may have the old comment open. They must not tick or copy an offer whose report they have not read.
-  api -X DELETE -o /dev/null "$issues/comments/$id"
   send POST "$issues/$PULL_REQUEST/comments"
+  outdated+=" $id"
 else
   send PATCH "$issues/comments/$id"
 fi
+
+# Deleting comes last, so that a failure never leaves the pull request without a report.
+for id in $outdated; do
+  api -X DELETE -o /dev/null "$issues/comments/$id" || echo "::warning::The report was posted, but an outdated comment could not be deleted. The next run tries again."
+done

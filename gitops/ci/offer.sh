@@ -19,7 +19,8 @@ offer_nothing() {
   exit 0
 }
 
-kubectl-rollout_pin approve --offer-for "$json" --help >/dev/null 2>&1 || offer_nothing "the job installs an older release of the plugin than its action needs"
+# approve.yml refuses that branch too.
+if [[ $form == box && -n ${DEFAULT_BRANCH:-} && ${BRANCH:-} == "$DEFAULT_BRANCH" ]]; then offer_nothing "no job commits to the default branch, which is this pull request's own branch"; fi
 if grep -qxF '<!-- rollout-pin: incomplete -->' "$markdown"; then offer_nothing "the report does not show every cause and pool"; fi
 
 # The checkout also holds the reports and the output of earlier steps, so git must not clean it. A second index
@@ -147,6 +148,8 @@ box_form() {
   stored=$(jq -cs --arg commit "$BRANCH_COMMIT" '{$commit, files: .}' "$work/files" | gzip -9n | base64 | tr -d '\n')
   printf '\n**Or approve in the browser.** %s\n' "$own_reason"
   code_block text "$work/output"
+  # The report's first verdict is repeated, so that the box says what it approves.
+  printf '\n%s\n' "$(grep -m 1 '^\*\*Verdict: ' "$markdown")"
   printf '\n<!-- rollout-pin-offer %s -->\n\n' "$stored"
   echo '- [ ] **Approve this change.** A job commits these files to the branch.'
 }

@@ -46,7 +46,7 @@ func TestIntegrationOfferedApprovalPassesTheGate(t *testing.T) {
 		{name: "an upgrade", onBranch: "perl -pi -e 's/v1.32.1/v1.32.2/' clusters/shop.yaml", wantOffered: "replace KubeadmControlPlane/default/shop-cp"},
 		{name: "a scale to zero", onBranch: "perl -pi -e 's/replicas: 4/replicas: 0/' clusters/shop.yaml", wantOffered: "scale-down MachineDeployment/default/shop-md-0 (new size: 0)"},
 		{name: "a deletion", onMain: splitPool, onBranch: "rm clusters/other.yaml", args: "--compact", wantOffered: "delete MachineDeployment/default/shop-md-2"},
-		{name: "Karpenter", onMain: write("clusters/nodes.yaml", karpenter), onBranch: "perl -pi -e 's/v20250101/v20250202/' clusters/nodes.yaml", wantOffered: "apply EC2NodeClass//default"},
+		{name: "Karpenter", onMain: write("clusters/nodes.yaml", karpenter), onBranch: "perl -pi -e 's/v20250101/v20250202/' clusters/nodes.yaml", wantOffered: "apply EC2NodeClass/default"},
 		{name: "a provider", onMain: write("clusters/aws.yaml", provider), onBranch: "perl -pi -e 's/v2.9.0/v2.99.0/' clusters/aws.yaml", wantOffered: "apply InfrastructureProvider/capa/aws"},
 		{name: "an unknown chart", onBranch: addApplication("new", "addon"), args: "--fetch=false", wantOffered: "apply Application/argocd/new-addon"},
 		{
@@ -61,6 +61,7 @@ func TestIntegrationOfferedApprovalPassesTheGate(t *testing.T) {
 		{
 			name: "a kept window", onBranch: "perl -pi -e 's/failureDomain: a/failureDomain: b/' clusters/shop.yaml",
 			onMain: `perl -pi -e 's/failureDomain: c/failureDomain: a/' clusters/shop.yaml
+				kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image rp:1 --offline --write
 				kubectl rollout-pin approve --base-ref HEAD --reason earlier --not-before 2040-03-02T22:00:00Z --until 4h`,
 			wantOffered: "Would keep these maintenance windows, which have not opened yet:\n  MachineDeployment/default/shop-md-0 from 2040-03-02T22:00:00Z",
 		},
@@ -352,11 +353,11 @@ func TestIntegrationOlderPluginOffersNothing(t *testing.T) {
 			p.use(form)
 			p.beforeEachCommand(`if [[ $1 == approve && $* == *offer* ]]; then echo 'error: unknown flag' >&2; exit 2; fi`)
 
-			reason := "older release of the plugin"
+			reason := "approve failed"
 			if form == logForm {
 				reason = ""
 			}
-			assert.NotContains(t, p.requireNoOffer(reason), "unknown flag")
+			p.requireNoOffer(reason)
 		})
 	}
 }

@@ -26,14 +26,16 @@ type githubAPI struct {
 	comments []comment
 	lastID   int
 
-	state, headRepository string
-	isProtected           bool
+	state, headRepository, defaultBranch string
+	// failingMethod is an HTTP method whose requests fail, or "".
+	failingMethod string
+	isProtected   bool
 	// beforeCommit runs when the mutation arrives. It may be nil.
 	beforeCommit func()
 }
 
 func newGitHubAPI(j *job) *githubAPI {
-	return &githubAPI{job: j, lastID: 4000000000, state: "open", headRepository: "org/fleet"}
+	return &githubAPI{job: j, lastID: 4000000000, state: "open", headRepository: "org/fleet", defaultBranch: "main"}
 }
 
 func (g *githubAPI) handler() http.Handler {
@@ -42,6 +44,10 @@ func (g *githubAPI) handler() http.Handler {
 	route := func(pattern string, answer func(*http.Request) (int, any)) {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			assert.Contains(g.job.t, []string{"Bearer " + readToken, "Bearer " + writeToken}, r.Header.Get("Authorization"))
+			if r.Method == g.failingMethod {
+				w.WriteHeader(http.StatusBadGateway)
+				return
+			}
 			status, body := answer(r)
 			w.WriteHeader(status)
 			if body != nil {
@@ -53,7 +59,11 @@ func (g *githubAPI) handler() http.Handler {
 	route("POST "+repository+"issues/7/comments", func(r *http.Request) (int, any) { return http.StatusCreated, g.post(actionsBot, g.bodyOf(r)) })
 	route(repository+"issues/comments/{id}", g.serveComment)
 	route("GET "+repository+"pulls/7", func(*http.Request) (int, any) {
-		return http.StatusOK, map[string]any{"state": g.state, "head": map[string]any{"ref": botBranch, "sha": g.head(), "repo": values{"full_name": g.headRepository}}}
+		return http.StatusOK, map[string]any{
+			"state": g.state,
+			"head":  map[string]any{"ref": botBranch, "sha": g.head(), "repo": values{"full_name": g.headRepository}},
+			"base":  map[string]values{"repo": {"default_branch": g.defaultBranch}},
+		}
 	})
 	route("GET "+repository+"collaborators/{login}/permission", func(r *http.Request) (int, any) {
 		role := r.PathValue("login") // Each user is named after their role.

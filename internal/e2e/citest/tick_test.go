@@ -6,6 +6,8 @@ import (
 	"compress/gzip"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -93,7 +95,7 @@ func newBlockedPullRequest(t *testing.T) *pullRequest {
 func TestIntegrationTickCommitsTheApproval(t *testing.T) {
 	p := newBlockedPullRequest(t)
 	blocked := p.api.head()
-	assert.Regexp(t, "(?s)```text\nWould approve:\n  replace MachineDeployment/default/shop-md-0.*```\n\n<!-- [^\n]* -->\n\n"+regexp.QuoteMeta(box)+"\n\n<sub>", p.report())
+	assert.Regexp(t, "(?s)```text\nWould approve:\n  replace MachineDeployment/default/shop-md-0.*```\n\n\\*\\*Verdict: needs an approval: rolls 4 machines[^\n]*\n\n<!-- [^\n]* -->\n\n"+regexp.QuoteMeta(box)+"\n\n<sub>", p.report())
 
 	event := p.tick("maintain")
 	p.requireBlock() // A run for an edited description comes between the tick and its job.
@@ -202,6 +204,10 @@ func TestIntegrationTickCommitsNothing(t *testing.T) {
 			p.api.headRepository = "somebody/fleet"
 			return p.tick(reviewer)
 		}, "in a fork"},
+		{"the default branch", func(p *pullRequest) editEvent {
+			p.api.defaultBranch = botBranch
+			return p.tick(reviewer)
+		}, "never commits to the default branch"},
 	}
 
 	// One check serves all rows, each of which starts from its comment and commit.
@@ -262,6 +268,68 @@ func TestIntegrationTickedApprovalCoversOnlyItsChange(t *testing.T) {
 			assert.Contains(t, p.report(), box)
 		})
 	}
+}
+
+func TestIntegrationDefaultBranchGetsNoBox(t *testing.T) {
+	p := newPullRequest(t, "", moveZone)
+	p.use(boxForm)
+	p.context["github.event.repository.default_branch"] = botBranch
+
+	p.requireNoOffer("no job commits to the default branch")
+}
+
+func TestIntegrationBoxShowsEveryChangeThatItApproves(t *testing.T) {
+	const (
+		pool     = `{apiVersion: karpenter.sh/v1, kind: NodePool, metadata: {name: p$i}, spec: {template: {spec: {expireAfter: 720h}}}}`
+		addPools = `for i in $(seq 30); do echo "` + pool + `" >clusters/p$i.yaml; done`
+	)
+	p := newPullRequest(t, addPools, "perl -pi -e 's/720h/24h/' clusters/p*.yaml; rm clusters/p9.yaml")
+	p.use(boxForm)
+
+	report, offer, _ := strings.Cut(p.approve(), offerText)
+
+	for i := range 30 {
+		assert.Contains(t, report, fmt.Sprintf("NodePool p%d: ", i+1))
+	}
+	unfolded := regexp.MustCompile(`(?s)<details>.*?</details>`).ReplaceAllString(report, "")
+	assert.Regexp(t, "NodePool p9: .*deletion", unfolded)
+	assert.Contains(t, offer, "  delete NodePool/p9\n")
+	assert.Contains(t, offer, "  apply NodePool/p8\n")
+}
+
+func TestIntegrationReportOutlastsAFailedRequest(t *testing.T) {
+	p := newBlockedPullRequest(t)
+	first := p.api.reportComment().ID
+	p.commit(botBranch, "perl -pi -e 's/replicas: 4/replicas: 0/' clusters/shop.yaml")
+
+	p.api.failingMethod = http.MethodPost
+	p.requireBlock()
+	assert.Equal(t, first, p.api.reportComment().ID)
+	assert.Contains(t, p.log, "::warning::The pull request comment was not updated")
+
+	p.api.failingMethod = http.MethodDelete
+	p.requireBlock()
+	assert.Len(t, p.api.comments, 2)
+	assert.Contains(t, p.log, "::warning::The report was posted")
+	assert.NotContains(t, p.log, "pull-requests: write")
+
+	p.api.failingMethod = ""
+	p.requireBlock()
+	require.Len(t, p.api.comments, 1)
+	assert.Contains(t, p.report(), "Would approve:\n  scale-down MachineDeployment/default/shop-md-0 (new size: 0)\n")
+}
+
+// The steps are those of docs/guides/blocked.md.
+func TestIntegrationConflictIsResolvedInTheBrowser(t *testing.T) {
+	p := newPullRequest(t, "", moveZone)
+	p.use(boxForm)
+	p.approve()
+	p.commit("main", approveEarlierRollout("rollout-approvals"))
+
+	p.commit(botBranch, "if git merge -q main; then exit 1; fi; git checkout -q main -- rollout-approvals")
+	p.approve()
+
+	assert.Regexp(t, "(?s)reason: earlier.*reason: Pull request 7", p.must(`git grep -h reason: "$BOT_BRANCH" -- rollout-approvals`))
 }
 
 func TestIntegrationInitWritesTheBoxOnlyIfAsked(t *testing.T) {

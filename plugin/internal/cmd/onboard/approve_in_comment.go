@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"os"
 	"path"
 	"regexp"
@@ -33,7 +34,8 @@ func (s Setup) approveInCommentNotes(root *os.Root) []string {
 
 	notes := []string{approveWorkflowWarning + project.FileURL("docs/guides/approve-in-browser.md")}
 	if job, err := root.ReadFile(githubWorkflow); err != nil || !approveInput.Match(job) {
-		notes = append(notes, `In `+githubWorkflow+`, give the action the input approve: "true". The action, and the plugin of its input version, must be newer than v0.22.0.`)
+		notes = append(notes, `In `+githubWorkflow+`, give the action the input approve: "true". Take the action and its input version from `+
+			cmp.Or(s.Plugin.Version, "this plugin's version")+".")
 	}
 	if exists(s.Root, copiedAction) && !exists(s.Root, path.Join(copiedAction, "offer.sh")) {
 		notes = append(notes, "The copy of the action in "+copiedAction+" is too old to show the box. Replace its files with those in the folder gitops/ci of the plugin's repository.")
