@@ -50,7 +50,7 @@ func withArchive(trial contextTrial, pr pullRequest) (pullRequest, error) {
 	return pr, err
 }
 
-// isNoFluxInstance leaves out the kind whose new copy can hide a switch of Helm, as docs/limits.md says.
+// isNoFluxInstance leaves out the kind whose new copy can hide a switch of Helm, as docs/limits/all.md says.
 func isNoFluxInstance(m manifestText) bool { return !strings.HasSuffix(m.kind, " FluxInstance") }
 
 func isDelivering(m manifestText) bool { return deliveryObject.MatchString(m.text) }

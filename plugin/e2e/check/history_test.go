@@ -255,7 +255,7 @@ func (h *history) checkBlockedSyncs(live fleet, pr pullRequest, approved approva
 }
 
 // getsUnseenMachines is false if a pool of this name had the same machines before. A preflight has no git
-// history, so docs/limits.md says that it accepts the old approval again.
+// history, so docs/limits/all.md says that it accepts the old approval again.
 func (h *history) getsUnseenMachines(pool string, head fleet) bool {
 	next := head.machines()[pool].spec
 	next.kustomization = 0
