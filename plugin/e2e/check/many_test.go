@@ -68,9 +68,9 @@ func TestOneCauseFitsOneScreen(t *testing.T) {
 
 func TestFleetReport(t *testing.T) {
 	desired, base := differingFleet(t, 12, "/node:", "/node2:", "name: b7,", "name: renamed,"), differingFleet(t, 12)
-	for _, format := range []string{"table", "markdown"} {
+	for format, deletion := range map[string]string{"table": `Deleted: .*b7`, "markdown": `\| b7 \| 1 \| \S+ \| \*\*deleted.*Deleted: `} {
 		assert.Regexp(t, `(?s)Verdict: needs an approval: deletes 1 machine in 1 pool; rolls 89 machines in 23 pools of 12 Clusters`+
-			`.*Deleted: .*b7.*Replaced: .*fleet.yaml:79.*customImage\S? \S?docker.io/node:build-0\S? \S+ \S?docker.io/node2:build-0\S? \(one of 12 variants\)`+
+			`.*`+deletion+`.*Replaced: .*fleet.yaml:79.*customImage\S? \S?docker.io/node:build-0\S? \S+ \S?docker.io/node2:build-0\S? \(one of 12 variants\)`+
 			`.*rollout-pin approve -f`, refusedReport(t, desired, base, "-o", format))
 	}
 	assert.Equal(t, 12, strings.Count(refusedReport(t, desired, base, "-o", "wide"), "\nCluster default/c"))
