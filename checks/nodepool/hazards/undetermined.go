@@ -31,7 +31,7 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		f.Fix = &model.Fix{Description: "you do not need to do anything, and no further input tells the two states apart"}
 	}
 	if p.Object.Rendered() {
-		f.Fix = &model.Fix{Description: "to see what an edit does to the Secrets, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP"}
+		f.Fix = &model.Fix{Description: "to see what an edit does to the Secrets, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP --prune=false"}
 	}
 	out.Report(f)
 }}

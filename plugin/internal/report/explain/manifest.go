@@ -118,7 +118,7 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		size:    sizeOf(p.Object).String(),
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
 		secrets: "For each version of the nodes' payload, the HyperShift operator creates a token Secret and a user-data Secret in namespace " + p.ControlPlaneNamespace + ". " +
-			"To see what an edit does to them, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP",
+			"To see what an edit does to them, pass the edited manifest and a dump of the running pool: kubectl rollout-pin check -f NEW --base DUMP --prune=false",
 	}
 	strategy := poolspec.OwnStrategy(p.Object)
 	m.strategy = strategyText(strategy)
