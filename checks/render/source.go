@@ -74,11 +74,13 @@ func setSources(changes []Change, base, head []Output) {
 		}
 		oldValue, newValue := before.valueOf(*c), after.valueOf(*c)
 		added, removed := linesOnlyIn(newValue, oldValue), linesOnlyIn(oldValue, newValue)
-		if line, found := bestMatch(ownFirst(after.edited, template), added, minEditedText); found {
+		// A line that the change does not edit writes a value that moves in its list, or whose inputs change.
+		writesNewValue := func(l sourceLine) bool { return !strings.Contains(newValue, "\n") && l.writes(newValue) }
+		if line, found := bestMatch(linesThatExplain(after.edited, added, removed), template, added, minEditedText); found {
 			c.Source = &Source{File: line.file, Line: line.number}
-		} else if line, found := bestMatch(after.lines[template], added, minUneditedText); found && !strings.Contains(newValue, "\n") { // A long text has many such lines.
+		} else if line, found := bestMatch(lists.Filter(after.lines[template], writesNewValue), template, added, minUneditedText); found {
 			c.Source = &Source{File: line.file, Line: line.number}
-		} else if line, found := bestMatch(ownFirst(before.edited, template), removed, minEditedText); found {
+		} else if line, found := bestMatch(linesThatExplain(before.edited, removed, added), template, removed, minEditedText); found {
 			c.Source = &Source{File: line.file, Line: line.number, InBase: true}
 		}
 	}
@@ -143,11 +145,17 @@ var (
 	defaultText = regexp.MustCompile(`\bdefault +"([^"]*)"`)
 )
 
+// literals returns the texts before, between and after the actions of the line.
+func (l sourceLine) literals() []string {
+	return lists.Map(templateAction.Split(aroundValue.ReplaceAllString(l.text, ""), -1), unquoted)
+}
+
+func unquoted(text string) string { return strings.Trim(text, ` "'`) }
+
 // matchedLength returns the length of the line's literal text if the value has all of it, or else 0.
 func (l sourceLine) matchedLength(value string) int {
 	length := 0
-	for _, literal := range templateAction.Split(aroundValue.ReplaceAllString(l.text, ""), -1) {
-		literal = strings.Trim(literal, ` "'`)
+	for _, literal := range l.literals() {
 		if !strings.Contains(value, literal) {
 			return 0
 		}
@@ -159,20 +167,50 @@ func (l sourceLine) matchedLength(value string) int {
 	return length
 }
 
-// ownFirst puts the lines of a document's own template first, since a change often edits several templates alike.
-func ownFirst(lines []sourceLine, template string) []sourceLine {
-	isOwn := func(l sourceLine) bool { return l.file == template }
-	return slices.Concat(lists.Filter(lines, isOwn), slices.DeleteFunc(slices.Clone(lines), isOwn))
+// writes reports whether the line can write a whole line of a value, and not only a word that occurs in it.
+func (l sourceLine) writes(valueLine string) bool {
+	text, literals := unquoted(valueLine), l.literals()
+	if len(literals) == 1 {
+		return text == literals[0]
+	}
+	first, last := literals[0], literals[len(literals)-1]
+	return first+last != "" && strings.HasPrefix(text, first) && strings.HasSuffix(text, last)
 }
 
-// bestMatch returns the first line with the longest literal text that the value has.
-func bestMatch(lines []sourceLine, value string, minLength int) (best sourceLine, found bool) {
+// linesThatExplain returns the lines that may have made the difference between a value and that of the other side.
+// A line whose text is in both explains nothing, unless it writes a whole line.
+func linesThatExplain(lines []sourceLine, value, other string) []sourceLine {
+	valueLines := strings.Split(value, "\n")
+	return lists.Filter(lines, func(l sourceLine) bool {
+		length := l.matchedLength(value)
+		return length > 0 && (length > l.matchedLength(other) || slices.ContainsFunc(valueLines, l.writes))
+	})
+}
+
+// bestMatch returns the line with the longest literal text that the value has. It finds none if several fit equally.
+func bestMatch(lines []sourceLine, template, value string, minLength int) (sourceLine, bool) {
+	var best []sourceLine
 	for _, line := range lines {
-		if length := line.matchedLength(value); length >= minLength {
-			best, found, minLength = line, true, length+1
+		switch length := line.matchedLength(value); {
+		case length > minLength:
+			best, minLength = []sourceLine{line}, length
+		case length == minLength:
+			best = append(best, line)
 		}
 	}
-	return best, found
+
+	// A change often edits several templates alike, or a value together with the default that it overrides.
+	isOwn := func(l sourceLine) bool { return l.file == template }
+	isNoDefault := func(l sourceLine) bool { return !defaultText.MatchString(l.text) }
+	for _, isPreferred := range []func(sourceLine) bool{isOwn, isNoDefault} {
+		if preferred := lists.Filter(best, isPreferred); len(preferred) > 0 {
+			best = preferred
+		}
+	}
+	if len(best) != 1 {
+		return sourceLine{}, false
+	}
+	return best[0], true
 }
 
 func linesOnlyIn(text, other string) string {
