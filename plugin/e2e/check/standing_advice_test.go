@@ -60,6 +60,7 @@ func TestThePrintedPermissionEndsTheBlockOfAScaleDown(t *testing.T) {
 		{name: "two pools", change: []replacement{emptyNodePool, emptyWorkers}},
 		{name: "a name that looks like a number", change: []replacement{{numbered, "replicas: 3", "replicas: 0"}}},
 		{name: "settings that have the list", settings: "ignore:\n- {rule: pin/skew, reason: agreed}\n", change: []replacement{emptyNodePool}},
+		{name: "a list that is indented", settings: "ignore:\n  - rule: pin/skew\n    reason: agreed\n", change: []replacement{emptyNodePool}},
 		{name: "within the limit", change: []replacement{emptyNodePool}, flags: []string{"--max-machines=3"}},
 		{name: "beyond the limit", change: []replacement{emptyNodePool, emptyWorkers}, flags: []string{"--max-machines=2"}, liftsLimit: true},
 		{name: "warnings fail", change: []replacement{emptyNodePool}, flags: []string{"--fail-on=warning"}},
@@ -269,4 +270,31 @@ spec:
 	gateSince(t, "HEAD", 0, chart)
 	applyReplacements(t, replacement{values, "cores: 4", "cores: 8"})
 	assert.Contains(t, gateSince(t, "HEAD", 1, chart), "rollout/not-allowed")
+}
+
+func TestACommentKeepsTheFlagsInAReason(t *testing.T) {
+	const reason = "checked by hand with --fetch"
+	comment := func(t *testing.T) string {
+		t.Helper()
+		got := program.Run(t, "check", "--base-ref", "HEAD", "--require-approval", "-o", "markdown")
+		require.Zero(t, got.Code, got)
+		return got.Stdout
+	}
+
+	t.Run("a suppression", func(t *testing.T) {
+		enterHistory(t, listedSites.and(edits{settingsFile: "ignore:\n- {rule: rollout/not-allowed, reason: " + reason + "}\n"}))
+		northIsRaised.write(t)
+		assert.Contains(t, comment(t), "by config: "+reason)
+	})
+	t.Run("approvals", func(t *testing.T) {
+		const release = "flux/dns.yaml"
+		enterHistory(t, listedSites.and(edits{release: releaseOfRemoteChart("dns", "")}))
+		northIsRaised.and(edits{release: withNextChart(releaseOfRemoteChart("dns", ""))}).write(t)
+		approved := program.Run(t, "approve", "--base-ref", "HEAD", "HelmRelease/tools/dns", "*", "--reason", reason)
+		require.Zero(t, approved.Code, approved.Stderr)
+
+		got := comment(t)
+		assert.Contains(t, got, "approved, with the reason: "+reason)
+		assert.Contains(t, got, "HelmRelease dns ("+reason+")")
+	})
 }

@@ -71,7 +71,7 @@ func (req *Request) addGateNotes(doc *check.Check, c *comparison, evaluation *ev
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
 	if len(gateResult.ApprovedUnits) > 0 {
-		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), maxNamesInMessage)+".")
+		doc.Notes = append(doc.Notes, check.ApprovedUnitsPrefix+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), maxNamesInMessage)+".")
 	}
 	lacksPreflight := func(f *model.Finding) bool { return f.Rule == delivery.WindowNotOpenID && f.Suppressed == nil }
 	if windowStarts := gateResult.Windows; len(windowStarts) > 0 && !slices.ContainsFunc(doc.Findings(), lacksPreflight) {

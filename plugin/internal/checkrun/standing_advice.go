@@ -34,6 +34,9 @@ func (req *Request) standingEntries(doc *check.Check) check.StandingEntries {
 		HasList:    len(settings.Ignore) > 0,
 		ScaleDowns: req.printable(scaleDownPermissions(failing)),
 	}
+	if found.HasList {
+		found.Indent = max(0, settings.Positions["ignore"].Column-1)
+	}
 	if req.passesWithSuppression() {
 		found.Providers = req.printable(providerSuppressions(failing, doc.Changes))
 	}

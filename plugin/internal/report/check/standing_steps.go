@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
@@ -15,6 +16,8 @@ type StandingEntries struct {
 	// File is the name of the settings file. HasList is true if that has entries of the setting already.
 	File    string
 	HasList bool
+	// Indent is the number of spaces before the dashes of that list. YAML refuses an item with another number.
+	Indent int
 	// ScaleDowns let pools of workers shrink. Providers let unreviewed releases of providers pass.
 	ScaleDowns, Providers []suppress.Ignore
 }
@@ -51,5 +54,8 @@ func (s StandingEntries) step(condition, effect string, entries []suppress.Ignor
 		text += " These are " + display.Thousands(mostEntries) + " of " + display.Thousands(len(entries)) + " entries (--limit 0 lists all)."
 		entries = entries[:mostEntries]
 	}
-	return Step{Text: text, Settings: append(lines, lists.FlatMap(entries, suppress.Ignore.Lines)...)}
+	for _, line := range lists.FlatMap(entries, suppress.Ignore.Lines) {
+		lines = append(lines, strings.Repeat(" ", s.Indent)+line)
+	}
+	return Step{Text: text, Settings: lines}
 }

@@ -127,12 +127,20 @@ func shortenStep(text string) string {
 func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 
 func paragraphs(texts []string) []string {
-	return lists.FilterMap(texts, func(text string) (string, bool) { return "\n" + escapeAndClip(text) + "\n", text != "" })
+	return lists.FilterMap(texts, func(text string) (string, bool) {
+		if strings.HasPrefix(text, check.ApprovedUnitsPrefix) {
+			return "\n" + escapeVerbatim(text) + "\n", true
+		}
+		return "\n" + escapeAndClip(text) + "\n", text != ""
+	})
 }
 
 func escapeAndMask(text string) string { return escapeMarkdown(mask.Text(text)) }
 
-func escapeAndClip(text string) string { return escapeMarkdown(clip(WithSettings(text))) }
+func escapeAndClip(text string) string { return escapeVerbatim(WithSettings(text)) }
+
+// escapeVerbatim is for a text with a user's own words, such as a reason, in which a flag must stay a flag.
+func escapeVerbatim(text string) string { return escapeMarkdown(clip(text)) }
 
 // clip masks and shortens a text of any length. It cuts between words, since half of a secret would not be
 // recognized and masked.

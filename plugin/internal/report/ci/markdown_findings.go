@@ -98,7 +98,7 @@ func (m *markdown) blockItems(b document.Block) []listItem {
 	examples := check.RuleGroup(b).Examples(m.Style.Limit)
 	first := "- **" + escapeMarkdown(string(b[0].Severity)) + ":** " + m.findingText(examples[0])
 	if accepted := b[0].Suppressed; accepted != nil {
-		first += "<br>**Suppressed** " + escapeAndClip(document.SuppressedText(accepted))
+		first += "<br>**Suppressed** " + escapeVerbatim(document.SuppressedText(accepted))
 	} else if fix := b.Fix(); fix != nil {
 		label := "Fix"
 		if len(b) > 1 {
