@@ -10,11 +10,23 @@ import (
 
 // HeadManifestsWith returns the manifests of the head's repository that contain a text, also those outside the
 // selected paths. It reads every manifest, so it is for questions that few changes raise.
-func (c *Change) HeadManifestsWith(text string) (found []render.File) {
+func (c *Change) HeadManifestsWith(text string) []render.File {
 	if !c.ComparesRevisions() { // Outside git, the tree is the whole disk.
 		return nil
 	}
-	for _, g := range c.head.Graphs {
+	return manifestsWith(c.head.Graphs, text)
+}
+
+// BaseManifestsWith is HeadManifestsWith for the base.
+func (c *Change) BaseManifestsWith(text string) []render.File {
+	if !c.ComparesRevisions() {
+		return nil
+	}
+	return manifestsWith(c.base.Graphs, text)
+}
+
+func manifestsWith(graphs []*render.Graph, text string) (found []render.File) {
+	for _, g := range graphs {
 		for _, name := range lists.Filter(g.Tree.Files("."), discover.IsManifest) {
 			content, _ := g.Tree.ReadFile(name) // A file that cannot be read contains nothing.
 			if bytes.Contains(content, []byte(text)) {

@@ -84,6 +84,7 @@ func TestWindowNeedsThePreflightOfItsSync(t *testing.T) {
 	}{
 		{name: "Flux without a preflight", files: flux, change: rollEast},
 		{name: "Flux with its preflight", files: flux, preflights: []string{fluxOfPools}, change: rollEast, wantHeld: true},
+		{name: "Flux without the dependency", files: flux.and(edits{"flux/pools.yaml": fluxUnit("pools", "./pools", "")}), preflights: []string{fluxOfPools}, change: rollEast},
 		{name: "a deleted cluster", files: karpenter, preflights: []string{fluxOfPools}, change: replacement{file: east}, wantHeld: true},
 		{name: "the preflight of another Kustomization", files: twoSyncs, preflights: []string{"flux --kustomization flux-system/other"}, change: rollEast},
 		{name: "a preflight that only reports", files: flux, preflights: []string{fluxOfPools + " --report-only"}, change: rollEast},
@@ -153,6 +154,20 @@ func TestWaysPastAWindowWithoutPreflight(t *testing.T) {
 
 		edits{"flux/pools.yaml": fluxUnit("pools", "./pools", "  dependsOn: ["+printed(t, report, "`(\\{name: .*?\\})` to spec.dependsOn")+"]\n")}.write(t)
 		assert.Contains(t, gateSince(t, "HEAD", 0, "--fail-on", "warning"), heldByJobs)
+	})
+	t.Run("finish installing a preflight", func(t *testing.T) {
+		block(t)
+		writePreflight(t, "flux --kustomization flux-system/pools")
+		runGit(t, "add", "rollout-pin")
+		runGit(t, "commit", "-q", "-m", "preflight")
+		dependency := printed(t, gateSince(t, "HEAD", 1), "`(\\{name: .*?\\})` to spec.dependsOn")
+
+		edits{"flux/pools.yaml": fluxUnit("pools", "./pools", "  dependsOn: ["+dependency+"]\n")}.write(t)
+		assert.Contains(t, gateSince(t, "HEAD", 1), "merge the edit of spec.dependsOn first")
+
+		runGit(t, "add", "flux")
+		runGit(t, "commit", "-q", "-m", "dependency")
+		assert.Contains(t, gateSince(t, "HEAD", 0), heldByJobs)
 	})
 	t.Run("suppress the rule", func(t *testing.T) {
 		edits{".rollout-pin.yaml": "ignore: [" + printed(t, block(t), "add `(\\{rule: .*?\\})` to") + "]\n"}.write(t)

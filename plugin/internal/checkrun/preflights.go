@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -23,6 +24,17 @@ func (req *Request) findPreflights(ctx context.Context, change *pipeline.Change)
 		files = workTreeManifestsWith(ctx, req.Policy.Repository(), install.JobLabel)
 	}
 
+	jobs := preflightsIn(files)
+	if len(jobs) > 0 && change.ComparesRevisions() {
+		wasChecked := lists.Set(lists.Map(preflightsIn(change.BaseManifestsWith(install.JobLabel)), func(job evaluate.Preflight) model.Reference { return job.Checks }))
+		for i := range jobs {
+			jobs[i].IsNew = !wasChecked[jobs[i].Checks]
+		}
+	}
+	return jobs
+}
+
+func preflightsIn(files []render.File) []evaluate.Preflight {
 	var found []evaluate.Preflight
 	for _, file := range files {
 		for _, job := range doctor.BlockingJobsIn(file.Text) {

@@ -37,7 +37,7 @@ var windowNotOpen = model.Meta{
 	Title: "The approval's window has not opened, and no preflight enforces it",
 	Why: "Flux and Argo CD apply a change as soon as it is merged. Only a preflight Job can delay that until a maintenance window opens. " +
 		"If the repository has no preflight for the Kustomization or Application that applies the change, the merge itself must wait. " +
-		"A Job with --report-only does not count. The finding is only a warning if the repository has the Job of a Flux Kustomization that lacks it in dependsOn.",
+		"A Job with --report-only does not count. Nor does one that a Flux Kustomization lacks in dependsOn, but the finding is only a warning if the same change adds that Job.",
 	Fix: "Run the check again when the window opens, and merge then. To merge earlier, install a preflight. " +
 		"If your preflight is installed from another repository, suppress this rule in the setting ignore.",
 	Source: "our own: Flux and Argo CD do not read approvals",
@@ -54,7 +54,7 @@ func WindowWithoutPreflight(waits []approval.Wait, sync *model.Object) model.Fin
 		lack = "the repository has no preflight that holds back " + sync.Kind + " " + sync.Name
 		entry.Object.Kind, entry.Object.Namespace, entry.Object.Name = sync.Kind, sync.Namespace, sync.Name
 	}
-	f := windowFinding(waits, sync, lack)
+	f := windowFinding(waits, sync, lack+appliesAtOnce)
 
 	remedies := []model.Remedy{
 		{Text: "run the job again when the window opens"},
@@ -68,19 +68,30 @@ func WindowWithoutPreflight(waits []approval.Wait, sync *model.Object) model.Fin
 	return f
 }
 
-// WindowWithoutDependency warns of a Flux Kustomization that does not wait for the preflight which the repository has
+// WindowWithoutDependency reports a Flux Kustomization that does not wait for the preflight which the repository has
 // for it. runner is the Kustomization that applies the Job.
 func WindowWithoutDependency(waits []approval.Wait, sync *model.Object, runner string) model.Finding {
-	f := windowFinding(waits, sync, "Kustomization "+sync.Name+" does not wait for its preflight")
-	f.Severity = model.Warning
+	f := windowFinding(waits, sync, "Kustomization "+sync.Name+" does not wait for its preflight"+appliesAtOnce)
 	f.Fix = model.NewFix(
 		model.Remedy{Text: "finish installing the preflight by adding `{name: " + runner + "}` to spec.dependsOn, and merge that first"},
-		model.Remedy{Text: "merge this change when the window opens"},
+		model.Remedy{Text: "run the job again when the window opens"},
 	)
 	return f
 }
 
-func windowFinding(waits []approval.Wait, sync *model.Object, lack string) model.Finding {
+// WindowWithNewDependency reports a Flux Kustomization that waits for its preflight only after the change.
+func WindowWithNewDependency(waits []approval.Wait, sync *model.Object) model.Finding {
+	f := windowFinding(waits, sync, "Flux may sync Kustomization "+sync.Name+" before that gets its new dependsOn, so a merge may apply the change at once")
+	f.Fix = model.NewFix(
+		model.Remedy{Text: "merge the edit of spec.dependsOn first, in a pull request of its own"},
+		model.Remedy{Text: "run the job again when the window opens"},
+	)
+	return f
+}
+
+const appliesAtOnce = ", so a merge would apply the change at once"
+
+func windowFinding(waits []approval.Wait, sync *model.Object, problem string) model.Finding {
 	const maxNames = 3
 	last := slices.MaxFunc(waits, func(a, b approval.Wait) int { return a.Opens.Compare(b.Opens) })
 	opens := last.Opens.UTC().Format(time.RFC3339)
@@ -88,7 +99,7 @@ func windowFinding(waits []approval.Wait, sync *model.Object, lack string) model
 		return approval.PrintedSubject(w.Subject.ID), w.Opens.Equal(last.Opens)
 	}))
 
-	f := windowNotOpen.Finding("the window of " + lists.JoinAtMost(names, maxNames) + " opens at " + opens + ", but " + lack + ", so a merge would apply the change at once")
+	f := windowNotOpen.Finding("the window of " + lists.JoinAtMost(names, maxNames) + " opens at " + opens + ", but " + problem)
 	f.Position, f.About = last.StoredAt, opens+" "+strings.Join(names, " ")
 	if sync != nil {
 		f.Object = sync.Ref()

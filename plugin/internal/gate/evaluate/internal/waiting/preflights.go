@@ -25,6 +25,8 @@ type Preflight struct {
 	IsShared bool
 	// Runner is the Flux Kustomization that applies the Job.
 	Runner string
+	// IsNew is true if the base revision has no Job for that Kustomization or Application.
+	IsNew bool
 }
 
 // WithoutPreflight reports each sync that would apply an approved change before its window opens. findPreflights
@@ -65,7 +67,7 @@ func (p installedPreflights) findingFor(sync *target.Unit, waits []approval.Wait
 	if sync == nil {
 		return delivery.WindowWithoutPreflight(waits, nil), true
 	}
-	if slices.ContainsFunc(p.jobs, func(job Preflight) bool { return job.holds(sync) }) {
+	if slices.ContainsFunc(p.jobs, func(job Preflight) bool { return job.holds(sync) && !job.isAwaitedTooLate(sync) }) {
 		return model.Finding{}, false
 	}
 
@@ -74,6 +76,12 @@ func (p installedPreflights) findingFor(sync *target.Unit, waits []approval.Wait
 	job, isNamed := lists.Find(p.jobs, func(job Preflight) bool { return job.Runner != "" && job.names(sync) })
 	if isNamed && len(lists.Filter(p.units, job.names)) == 1 {
 		f = delivery.WindowWithoutDependency(waits, sync.Definition.Object, job.Runner)
+		if job.IsNew { // The installation begins with the Job alone, and adds dependsOn in a later commit.
+			f.Severity = model.Warning
+		}
+	}
+	if slices.ContainsFunc(p.jobs, func(job Preflight) bool { return job.holds(sync) }) {
+		f = delivery.WindowWithNewDependency(waits, sync.Definition.Object)
 	}
 	f.ManagementCluster = pipeline.ClusterOfDefinition(sync).Name()
 	return f, true
@@ -103,6 +111,13 @@ func (p Preflight) holds(u *target.Unit) bool {
 	return p.names(u) && slices.ContainsFunc(u.Definition.Get("spec", "dependsOn").Items(), func(dependency model.Value) bool {
 		return dependency.Get("name").Text() == p.Runner
 	})
+}
+
+// isAwaitedTooLate reports whether the change itself makes a Kustomization depend on a Job that the base already has.
+// Flux may apply the new commit with the old definition of that Kustomization, before its parent has updated it.
+func (p Preflight) isAwaitedTooLate(u *target.Unit) bool {
+	old := u.OtherSide
+	return p.Runner != "" && !p.IsNew && old != nil && old.Definition != nil && p.names(old) && !p.holds(old)
 }
 
 // syncsApplying returns the Kustomizations and Applications whose sync sets off an approved change, with nil for an
