@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
@@ -143,7 +144,7 @@ func (p *planner) rowOf(pool verdict.Pool) (row poolplan.Row, isTouched bool) {
 	}
 
 	facts := poolplan.Facts{Size: compared.Size, DropsSize: compared.DropsSize, MayShrink: compared.MayShrink, Hosted: hasNoMachines(r)}
-	facts.Held = p.pauseOf(r, last)
+	facts.Held = cmp.Or(p.pauseOf(r, last), suspensionText(p.mgmt.OutcomeOfPool(r)))
 	facts.Unmanaged = p.isKept(r)
 	if isInTopology(r) {
 		planned := p.versionInTopology(r, compared)
@@ -204,6 +205,21 @@ func (p *planner) pauseOf(r *rollout.Rollout, definition *model.Object) string {
 		pause = poolspec.PausedUntil(cluster, p.now)
 	}
 	return pauseText(pause)
+}
+
+// suspensionText says which Flux object does not apply an edit, or returns "". outcome may be nil. A suspension that
+// begins with the same commit does not count, because Flux may apply the edit first.
+func suspensionText(outcome *apply.Outcome) string {
+	if outcome == nil || !outcome.Changes() || len(outcome.RenderedInHead) != 1 {
+		return ""
+	}
+	isSuspended := func(u *target.Unit) bool {
+		return u != nil && u.Definition != nil && poolspec.IsTrue(u.Definition.Find("spec", "suspend"))
+	}
+	if u := outcome.RenderedInHead[0].Unit; isSuspended(u) && isSuspended(u.OtherSide) {
+		return "the " + u.Kind + " is suspended"
+	}
+	return ""
 }
 
 func pauseText(pause poolspec.Pause) string {

@@ -55,7 +55,7 @@ func hostedClusterRows(c Change, findings []model.Finding, now time.Time) []pool
 		return nil
 	}
 	r := &rollout.Rollout{Kind: changed.Kind, Namespace: changed.Namespace, Name: changed.Name, Cluster: changed.Name, Rolls: rollout.No, New: old == nil}
-	facts := poolplan.Facts{Hosted: true, Held: pauseText(poolspec.PausedUntil(changed, now))}
+	facts := poolplan.Facts{Hosted: true, Held: cmp.Or(pauseText(poolspec.PausedUntil(changed, now)), suspensionText(c.edit.outcome))}
 	facts.Unevaluated = c.Disposition == Unaccounted // An upgrade may replace Karpenter's nodes, for example.
 	facts.Version = compareVersions(writtenVersionOf(old), writtenVersionOf(changed))
 	facts.Version.Changes = facts.Version.Changes && old != nil

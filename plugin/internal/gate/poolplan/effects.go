@@ -162,7 +162,11 @@ func quietEffects(r *rollout.Rollout, facts Facts) []Effect {
 		effects = append(effects, Effect{Action: Unknown, Conditions: []Condition{Unevaluated}})
 	}
 	if facts.Hosted && facts.Version.Changes && !r.Replaces() {
-		effects = append(effects, Effect{Action: UpgradedByProvider})
+		byProvider := Effect{Action: UpgradedByProvider}
+		if facts.Version.isDowngrade() {
+			byProvider.Conditions = []Condition{Downgrade}
+		}
+		effects = append(effects, byProvider)
 	}
 	if len(facts.NewMachineFields) > 0 || r.How == gate.NewNodesOnly {
 		effects = append(effects, Effect{Action: NewMachinesOnly, Fields: facts.NewMachineFields})

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/version"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -63,6 +65,12 @@ type VersionChange struct {
 	Changes bool `json:"changes,omitempty"`
 }
 
+func (v VersionChange) isDowngrade() bool {
+	from, fromErr := version.ParseGeneric(v.From)
+	to, toErr := version.ParseGeneric(v.To)
+	return fromErr == nil && toErr == nil && to.LessThan(from)
+}
+
 // Action is something that happens to the running machines of a pool.
 type Action string
 
@@ -103,6 +111,8 @@ const (
 	Unevaluated Condition = "unevaluated"
 	// ByDefault means that the field replicas is removed, and its default is lower.
 	ByDefault Condition = "byDefault"
+	// Downgrade means that the new version is older. The provider may ignore it.
+	Downgrade Condition = "downgrade"
 	// InNewPool means that even the new machines of this pool do not get the edit.
 	InNewPool Condition = "inNewPool"
 	// Unmanaged means that the pool stays in the cluster, although its manifest is removed.

@@ -152,6 +152,9 @@ func effectCell(r *poolplan.Row, e poolplan.Effect) Cell {
 		}
 		return plain("the change is refused")
 	case poolplan.UpgradedByProvider:
+		if e.Has(poolplan.Downgrade) {
+			return plain("its provider is asked for a downgrade")
+		}
 		return plain("upgraded by its provider")
 	case poolplan.NewMachinesOnly:
 		if e.Has(poolplan.InNewPool) {

@@ -52,6 +52,8 @@ func (s *Reader) Compare(r *rollout.Rollout) Comparison {
 		to.Replicas = defaultSize(r, from.Replicas, to)
 	case before.isFromCluster() && (omitsReplicas || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling)):
 		from.Replicas, to.Replicas, isRewritten = before.observed(), before.observed(), false
+	case omitsReplicas && !before.replicas().Exists() && before.scaling.Autoscaled() && r.Kind != model.NodePoolKind.Kind:
+		to.Replicas = nil // The pool keeps the size that the autoscaler gave it, also if its limits are removed.
 	case !isRewritten && !before.isFromCluster() && s.sizeMayDrift(r, before):
 		from.Replicas = nil // The number in the manifest is not the real one.
 		if s.sizeMayDrift(r, after) {

@@ -1,0 +1,9 @@
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: pools, namespace: flux-system}
+spec:
+  interval: 10m
+  path: ./pools
+  prune: true
+  sourceRef: {kind: GitRepository, name: flux-system}
+  suspend: true

@@ -1,0 +1,28 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata:
+  name: shop-web
+  namespace: prod
+spec:
+  clusterName: shop
+  replicas: 3
+  selector: {}
+  template:
+    spec:
+      clusterName: shop
+      version: v1.33.2
+      bootstrap: {dataSecretName: b}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: shop-web-1}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSMachineTemplate
+metadata: {name: shop-web-1, namespace: prod}
+spec: {template: {spec: {instanceType: m6i.large}}}
+---
+apiVersion: hypershift.openshift.io/v1beta1
+kind: HostedCluster
+metadata: {name: ocp, namespace: lab}
+spec:
+  release: {image: "quay.io/openshift-release-dev/ocp-release:4.19.5-multi"}
+  platform: {type: KubeVirt}
+  pullSecret: {name: pull}
