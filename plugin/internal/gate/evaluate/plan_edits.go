@@ -137,7 +137,10 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 	definition := verdict.DefinitionOf(r)
 	if entry := compared.After.Entry; isInTopology(r) && entry.Exists() && p.edited.all[definition] {
 		for _, key := range []string{"class", "failureDomain", "failureDomains", "metadata.labels", "taints"} {
-			if len(p.editedPaths(definition, entry.Path()+"."+key)) > 0 {
+			// editedPaths misses a removed field, and one that is added with its parent.
+			keys, old := strings.Split(key, "."), compared.Before.Entry
+			isAddedOrRemoved := old.Exists() && hasContent(old.Find(keys...)) != hasContent(entry.Find(keys...))
+			if isAddedOrRemoved || len(p.editedPaths(definition, entry.Path()+"."+key)) > 0 {
 				edits = append(edits, key)
 			}
 		}
@@ -151,6 +154,8 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 		return strings.HasSuffix(path, ".version") || slices.Contains(compared.LimitPaths, path)
 	})
 }
+
+func hasContent(v model.Value) bool { return v.Text() != "" || len(v.Items()) > 0 || len(model.Keys(v)) > 0 }
 
 // editedPaths lists the changed fields of an object that are at or below some paths.
 func (p *planner) editedPaths(ref model.Reference, below ...string) []string {
