@@ -155,7 +155,9 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 	})
 }
 
-func hasContent(v model.Value) bool { return v.Text() != "" || len(v.Items()) > 0 || len(model.Keys(v)) > 0 }
+func hasContent(v model.Value) bool {
+	return v.Text() != "" || len(v.Items()) > 0 || len(model.Keys(v)) > 0
+}
 
 // editedPaths lists the changed fields of an object that are at or below some paths.
 func (p *planner) editedPaths(ref model.Reference, below ...string) []string {
