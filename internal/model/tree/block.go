@@ -123,23 +123,24 @@ func (s *Scanner) scanValue(after, col int, at location) bool {
 	return true
 }
 
-// scanInlineValue reads a value on the line of its key. It gives up if the next line is indented
-// further, because that line would continue the value.
+// scanInlineValue reads a value that begins on the line of its key. A line that is indented further
+// continues the value.
 func (s *Scanner) scanInlineValue(i, col int) bool {
 	end, ok := 0, false
 	switch b := s.data[i]; {
 	case b == '|':
 		return s.scanLiteral(i, col)
 	case b == '"' || b == '\'':
-		end, ok = s.scanQuoted(i)
-		if ok && s.lastNode().isDecoded() {
+		if end, ok = s.scanQuoted(i); !ok {
+			end, ok = s.scanWrappedQuoted(i, col)
+		} else if s.lastNode().isDecoded() {
 			// The value had escapes and was stored apart, so the text between the quotes need not be kept.
 			s.cuts = append(s.cuts, cut{from: i + 1, to: end - 1, ignoresColumns: true})
 		}
 	case b == '{' || b == '[':
 		end, ok = s.scanFlowCollection(i)
 	case s.startsPlainScalar(i):
-		end, ok = s.scanPlain(i)
+		end, ok = s.scanPlain(i, col)
 	}
 	return ok && s.endLine(end) && s.col <= col
 }

@@ -2,10 +2,21 @@ package tree
 
 import "bytes"
 
-// scanPlain adds the node of an unquoted scalar, which ends with its line or at a comment, and returns
-// the offset after it. The scanner is only a fast path: ok is false for anything unusual, and the caller
-// then gives the document to the YAML parser.
-func (s *Scanner) scanPlain(start int) (end int, ok bool) {
+// scanPlain adds the node of an unquoted scalar, and returns the offset after it. The scanner is only a
+// fast path: ok is false for anything unusual, and the caller then gives the document to the YAML parser.
+func (s *Scanner) scanPlain(start, parentColumn int) (end int, ok bool) {
+	if end, ok = s.endOfPlainLine(start); !ok {
+		return 0, false
+	}
+	if _, wraps := s.plainContinuation(end, parentColumn); wraps {
+		return s.scanWrappedPlain(start, end, parentColumn)
+	}
+	s.Scalar(start, end-start, plainStyle)
+	return end, true
+}
+
+// endOfPlainLine returns the offset after unquoted text, which ends with its line or at a comment.
+func (s *Scanner) endOfPlainLine(start int) (end int, ok bool) {
 	i := start
 	for i < len(s.data) {
 		b := s.data[i]
@@ -32,7 +43,6 @@ func (s *Scanner) scanPlain(start int) (end int, ok bool) {
 	for s.data[i-1] == ' ' {
 		i--
 	}
-	s.Scalar(start, i-start, plainStyle)
 	return i, true
 }
 
@@ -45,37 +55,63 @@ func (s *Scanner) startsTrailingComment(i int) bool { return s.data[i] == '#' &&
 
 // scanQuoted reads a quoted scalar that ends on its line.
 func (s *Scanner) scanQuoted(start int) (end int, ok bool) {
-	quote, style := s.data[start], Double
-	if quote == '\'' {
-		style = Single
+	style := quoteStyle(s.data[start])
+	line := s.quotedLineAt(start+1, s.data[start])
+	if !line.closes {
+		return 0, false
 	}
-	escaped := false
-	for i := start + 1; i < len(s.data); i++ {
-		switch b := s.data[i]; {
-		case b == quote && quote == '\'' && i+1 < len(s.data) && s.data[i+1] == quote: // as in 'it''s'
-			escaped = true
-			i++
-		case b == quote:
-			text := s.data[start+1 : i]
-			if !escaped {
-				s.Scalar(start, len(text), style)
-				return i + 1, isPrintable(text)
-			}
-			if text, ok = unescape(text, style); ok {
-				s.Aside(start, string(text), style) // The node cannot point into the source, so store its value.
-			}
-			return i + 1, ok
-		case b == '\\' && quote == '"':
-			escaped = true
-			i++
-		case b == '\n':
+
+	text := s.data[start+1 : line.end]
+	if !line.hasEscapes {
+		if !isPrintable(text) {
 			return 0, false
 		}
+		s.Scalar(start, len(text), style)
+		return line.end + 1, true
 	}
-	return 0, false
+	if text, ok = unescape(text, style); ok {
+		s.Aside(start, string(text), style) // The node cannot point into the source, so store its value.
+	}
+	return line.end + 1, ok
 }
 
-var escapes = map[byte]byte{'"': '"', '\\': '\\', '/': '/', 'n': '\n', 't': '\t', 'r': '\r'}
+func quoteStyle(quote byte) Style {
+	if quote == '\'' {
+		return Single
+	}
+	return Double
+}
+
+// quotedLine is the part of a quoted scalar that lies on one line.
+type quotedLine struct {
+	// end is the offset of the closing quote, or else that of the end of the line.
+	end        int
+	closes     bool
+	hasEscapes bool
+}
+
+func (s *Scanner) quotedLineAt(start int, quote byte) (line quotedLine) {
+	i := start
+	for ; i < len(s.data) && s.data[i] != '\n'; i++ {
+		b := s.data[i]
+		if b != quote && b != '\\' {
+			continue
+		}
+		hasNext := i+1 < len(s.data) && s.data[i+1] != '\n'
+		switch {
+		case hasNext && b == '\'' && s.data[i+1] == '\'', hasNext && b == '\\' && quote == '"': // 'it''s' or "a\"b"
+			line.hasEscapes = true
+			i++
+		case b == quote:
+			line.end, line.closes = i, true
+			return line
+		}
+	}
+	line.end = i
+	return line
+}
+
+var escapes = map[byte]byte{'"': '"', '\\': '\\', '/': '/', ' ': ' ', 'n': '\n', 't': '\t', 'r': '\r'}
 
 // unescape decodes the common escapes of a quoted scalar. ok is false for any other.
 func unescape(text []byte, style Style) (out []byte, ok bool) {

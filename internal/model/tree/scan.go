@@ -21,9 +21,9 @@ type Options struct {
 	Excess Excess
 }
 
-// Scanner is a fast reader for the YAML that kubectl, kustomize and Helm print: block style, quoted
-// scalars on one line, literal blocks, and flow collections on one line. It gives up on anything else,
-// including errors, and the caller then uses the YAML parser. It can be reused for many texts.
+// Scanner is a fast reader for the YAML that kubectl, kustomize and Helm print: block style, wrapped
+// text, literal blocks, and flow collections on one line. It gives up on anything else, including errors,
+// and the caller then uses the YAML parser. It can be reused for many texts.
 type Scanner struct {
 	data    []byte
 	options Options
@@ -40,6 +40,8 @@ type Scanner struct {
 	oldestFieldsV1 int
 	// withoutCR is the reused buffer for a text whose line ends are CR LF.
 	withoutCR []byte
+	// wrappedText is the reused buffer for the value of a scalar that spans lines.
+	wrappedText []byte
 }
 
 // endOfText is the column after the last content. It is left of every block, and so ends them all.

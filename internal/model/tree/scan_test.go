@@ -242,7 +242,7 @@ func hasKind(pairs []*yaml.Node) bool {
 }
 
 func TestScannerReadsWhatTheParserReads(t *testing.T) {
-	plain := map[string]bool{"kubectl": true, "no map": true, "chomping": true, "same level": true, "crlf": true, "list": true, "quotes": false, "numbers": true}
+	plain := map[string]bool{"kubectl": true, "no map": true, "chomping": true, "same level": true, "crlf": true, "list": true, "continued": true, "quotes": false, "numbers": true}
 	for name, text := range samples {
 		t.Run(name, func(t *testing.T) {
 			require.Equal(t, plain[name], compare(t, text))
