@@ -65,10 +65,15 @@ func (in *Input) findAcceptedChoice() bootstrapChoice {
 
 	releases := in.releasesToTry(preferred.release)
 	for _, format := range bootstrapFormats {
+		var rejections []trial.Failure
 		for _, r := range releases {
 			choice := bootstrapChoice{format: format, release: r}
 			run := base.With(choice.inputs(), cloud)
-			rejections := choiceRejections(run)
+			mayPass := func(f trial.Failure) bool { return !run.CertainlyRepeats(f) }
+			if len(rejections) > 0 && !slices.ContainsFunc(rejections, mayPass) {
+				continue // There are hundreds of releases, and evaluating the whole module for each takes seconds.
+			}
+			rejections = choiceRejections(run)
 			if run.Exhausted() {
 				return best // The evaluator has reached its limit of steps.
 			}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
@@ -22,6 +23,8 @@ type Failure struct {
 	// dependencies has a bit for each input that the declaration, such as a resource, had read when it failed.
 	// exprDependencies has only those of the failing expression.
 	dependencies, exprDependencies dependencySet
+	// standalone is a false condition that can be evaluated without its block, or nil.
+	standalone hclsyntax.Expression
 }
 
 // Cause says why an apply ends, or may end, with an error.
@@ -41,6 +44,12 @@ const (
 func (r *Run) Failures() []Failure {
 	r.evaluateAll()
 	return r.failures
+}
+
+// CertainlyRepeats reports whether a condition that was false in another run is false in this one too.
+// Unlike Failures, it evaluates only what that condition reads.
+func (r *Run) CertainlyRepeats(f Failure) bool {
+	return f.standalone != nil && PartialToUnknown(r.root.value(f.standalone, emptyContext())).RawEquals(cty.False)
 }
 
 // DependsOnUserVariables reports whether other values of user variables may avoid the failure.

@@ -98,6 +98,10 @@ func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.Ev
 			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.currentDeclaration.dependencies)
 		case v.RawEquals(cty.False):
 			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.currentDeclaration.dependencies)
+			if s.call == nil && len(names.Variables) == 0 { // It is in the root module, and has no count, each or self.
+				failures := s.run.currentDeclaration.failures
+				failures[len(failures)-1].standalone = condition
+			}
 		}
 		s.run.endTrackingDependencies(outer)
 	}
