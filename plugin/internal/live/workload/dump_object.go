@@ -2,6 +2,7 @@ package workload
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"strconv"
@@ -128,14 +129,6 @@ func appendScalar(out []byte, value model.Value) []byte {
 }
 
 func appendString(out []byte, text string) []byte {
-	out = append(out, '"')
-	for _, c := range []byte(text) {
-		switch {
-		case c < ' ', c == '"', c == '\\':
-			out = fmt.Appendf(out, `\u%04x`, c)
-		default:
-			out = append(out, c)
-		}
-	}
-	return append(out, '"')
+	out, _ = jsontext.AppendQuote(out, text) // It replaces invalid UTF-8, as the decoder would.
+	return out
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestIndenterAgreesWithTheLibrary(t *testing.T) {
+func TestJSONIsThatOfMarshalIndent(t *testing.T) {
 	texts := []string{"", `\`, `\\`, `"`, `\"`, `{"a":[1,2]}`, "ü\n"}
 	for _, value := range []any{nil, 1, "a", []int{}, map[string]any{`k":`: map[string]any{}, "b": [][]int{{}, {1, 2}}}, texts, slices.Repeat(texts, 3000)} {
 		want, err := json.MarshalIndent(value, "", "  ")

@@ -3,6 +3,7 @@ package jsonscan
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"strings"
@@ -13,13 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Reader parses a sequence of JSON values into trees. It has its own scanner, because encoding/json can
-// neither report where a value begins nor skip one, and the YAML parser rejects escaped surrogate
-// pairs. A fuzz test compares it with encoding/json.
+// Reader parses a sequence of JSON values into trees. The YAML parser cannot do that, because it rejects
+// escaped surrogate pairs.
 type Reader struct {
 	tree.Builder
-	data     []byte
+	data []byte
+	// pos is the offset between two documents. Within one, the decoder has the offset.
 	pos      int
+	decoder  jsontext.Decoder
 	file     string
 	maxDepth int
 	// drop says that an object, or an item of a list, need not be parsed.
@@ -61,10 +63,10 @@ func (r *Reader) MayRepeatKeys() bool { return r.mayRepeatKeys }
 // Next returns the next value, io.EOF after the last one.
 func (r *Reader) Next() (*tree.Tree, error) {
 	for {
-		if r.skipSpace(); r.pos == len(r.data) {
+		if r.pos = skipBlanks(r.data, r.pos); r.pos == len(r.data) {
 			return nil, io.EOF
 		}
-		end, drop := r.skippable()
+		end, drop := r.skippable(r.pos)
 		if !drop {
 			return r.readDocument()
 		}
@@ -78,7 +80,7 @@ func (r *Reader) Next() (*tree.Tree, error) {
 func (r *Reader) readDocument() (*tree.Tree, error) {
 	// Forget the earlier values, or the positions of each would be counted from the first.
 	r.line, r.column = r.position(r.pos)
-	r.data = r.data[r.pos:]
+	r.data, r.pos = r.data[r.pos:], 0
 
 	droppedBefore := r.droppedItems
 	t, err := r.readTree()
@@ -96,11 +98,13 @@ func (r *Reader) readDocument() (*tree.Tree, error) {
 // readTree parses the value at the start of the data.
 func (r *Reader) readTree() (*tree.Tree, error) {
 	r.Reset()
-	r.pos = 0
 	r.mayRepeatKeys = false
+	// The decoder reads a bytes.Buffer in place.
+	r.decoder.Reset(bytes.NewBuffer(r.data), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	if err := r.readValue(1); err != nil {
 		return nil, err
 	}
+	r.pos = r.offset()
 
 	if r.rendered {
 		return r.Tree(r.data[:r.pos], 0, nil), nil
@@ -110,29 +114,22 @@ func (r *Reader) readTree() (*tree.Tree, error) {
 	return t, nil
 }
 
-// skipSpace skips white space and returns the next byte, or 0 at the end.
-func (r *Reader) skipSpace() byte {
-	for ; r.pos < len(r.data); r.pos++ {
-		switch b := r.data[r.pos]; b {
-		case ' ', '\t', '\r', '\n':
-		default:
-			return b
-		}
-	}
-	return 0
-}
-
 func (r *Reader) errorAt(offset int, problem error) error {
 	line, column := r.position(offset)
 	return &manifest.Error{Position: model.Position{File: r.file, Line: line, Column: column}, Problem: problem.Error(), Err: problem}
 }
 
-// unexpected is the error about the byte at the current place.
-func (r *Reader) unexpected(want string) error {
-	if r.pos >= len(r.data) {
-		return r.errorAt(len(r.data), errors.New("not valid JSON: it ends too early"))
+var (
+	errEndsTooEarly        = errors.New("not valid JSON: it ends too early")
+	errUnexpectedCharacter = errors.New("not valid JSON: an unexpected character")
+)
+
+// syntaxError replaces an error of the decoder, whose message quotes the input and so may show a secret.
+func (r *Reader) syntaxError(err error) error {
+	if syntax, ok := errors.AsType[*jsontext.SyntacticError](err); ok && !errors.Is(err, io.ErrUnexpectedEOF) {
+		return r.errorAt(int(syntax.ByteOffset), errUnexpectedCharacter)
 	}
-	return r.errorAt(r.pos, errors.New("not valid JSON: expected "+want))
+	return r.errorAt(len(r.data), errEndsTooEarly)
 }
 
 func (r *Reader) position(offset int) (line, column int) {

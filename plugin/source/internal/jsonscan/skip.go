@@ -2,15 +2,15 @@ package jsonscan
 
 import "bytes"
 
-// skippable reports whether the object at r.pos is certainly unwanted, and where it ends. It does not
+// skippable reports whether the object at start is certainly unwanted, and where it ends. It does not
 // parse the object.
-func (r *Reader) skippable() (end int, ok bool) {
-	if r.drop == nil || r.pos >= len(r.data) || r.data[r.pos] != '{' {
+func (r *Reader) skippable(start int) (end int, ok bool) {
+	if r.drop == nil || start >= len(r.data) || r.data[start] != '{' {
 		return 0, false
 	}
 	var s skimmer
-	end = s.skim(r.data, r.pos)
-	return end, end > 0 && s.apiVersion != "" && s.kind != "" && r.drop(s.apiVersion, s.kind, r.data[r.pos:end])
+	end = s.skim(r.data, start)
+	return end, end > 0 && s.apiVersion != "" && s.kind != "" && r.drop(s.apiVersion, s.kind, r.data[start:end])
 }
 
 // skimmer finds the end of an object, and its apiVersion and kind where

@@ -1,105 +1,107 @@
 package jsonscan
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+import (
+	"bytes"
+	"encoding/json"
+	"encoding/json/jsontext"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+)
+
+// readValue adds the next value or key to the tree being built.
 func (r *Reader) readValue(depth int) error {
-	first := r.skipSpace()
 	if depth > r.maxDepth {
-		return r.errorAt(r.pos, tree.TooDeep(r.maxDepth))
+		return r.errorAt(r.nextValue(), tree.TooDeep(r.maxDepth))
 	}
+	switch r.decoder.PeekKind() {
+	case jsontext.KindBeginObject:
+		return r.readCollection(tree.Map, func(self int) error { return r.readField(self, depth+1) })
+	case jsontext.KindBeginArray:
+		return r.readCollection(tree.List, func(int) error { return r.readValue(depth + 1) })
+	default:
+		return r.readScalar()
+	}
+}
+
+// readCollection reads a map or list with its brackets. readEntry gets the index of its node.
+func (r *Reader) readCollection(kind tree.Kind, readEntry func(self int) error) error {
+	if _, err := r.decoder.ReadToken(); err != nil {
+		return r.syntaxError(err)
+	}
+	self := r.Open(kind, r.offset()-1, tree.Flow)
+	for next := r.decoder.PeekKind(); next != jsontext.KindEndObject && next != jsontext.KindEndArray; next = r.decoder.PeekKind() {
+		if err := readEntry(self); err != nil {
+			return err
+		}
+	}
+	r.Close(self)
+
+	if _, err := r.decoder.ReadToken(); err != nil {
+		return r.syntaxError(err)
+	}
+	return nil
+}
+
+// readField reads a key and its value, which are at that depth.
+func (r *Reader) readField(mapNode, depth int) error {
+	keyStart := r.offset()
+	if err := r.readValue(depth); err != nil {
+		return err
+	}
+	r.mayRepeatKeys = r.mayRepeatKeys || !r.Fresh(mapNode, r.data) // Fresh: the key is certainly new in this map
+
+	const topLevel = 2
+	mayDropItems := depth == topLevel && r.drop != nil && string(r.data[r.valueAfter(keyStart):r.offset()]) == `"items"`
+	if mayDropItems && r.decoder.PeekKind() == jsontext.KindBeginArray {
+		return r.readCollection(tree.List, func(int) error { return r.readOrDropItem(depth + 1) })
+	}
+	return r.readValue(depth)
+}
+
+func (r *Reader) readOrDropItem(depth int) error {
+	start := r.nextValue()
+	if _, unwanted := r.skippable(start); !unwanted {
+		return r.readValue(depth)
+	}
+	if _, err := r.decoder.ReadValue(); err != nil {
+		return r.syntaxError(err)
+	}
+	r.Cut(start, r.offset())
+	r.droppedItems++
+	return nil
+}
+
+// readScalar adds a reference into the text, so that a number keeps its digits. A string with escapes is
+// stored decoded, and its text is cut out.
+func (r *Reader) readScalar() error {
+	raw, err := r.decoder.ReadValue()
+	if err != nil {
+		return r.syntaxError(err)
+	}
+	start := r.offset() - len(raw)
+
 	switch {
-	case first == '{':
-		return r.readObject(depth)
-	case first == '[':
-		return r.readArray(depth, skipNothing)
-	case first == '"':
-		return r.readString()
-	case first == '-' || isDigit(first):
-		return r.readNumber()
+	case raw.Kind() != jsontext.KindString:
+		r.Scalar(start, len(raw), 0)
+	case bytes.IndexByte(raw, '\\') < 0:
+		r.Scalar(start, len(raw)-len(`""`), tree.Double)
+	default:
+		var text string
+		if err := json.Unmarshal(raw, &text); err != nil {
+			return r.errorAt(start, errUnexpectedCharacter)
+		}
+		r.Aside(start, text, tree.Double)
+		r.Cut(start+1, r.offset())
 	}
-	return r.readLiteral()
+	return nil
 }
 
-// readObject reads a JSON object from its "{" on. Open and Close add its node to the tree being built.
-func (r *Reader) readObject(depth int) error {
-	self := r.Open(tree.Map, r.pos, tree.Flow)
-	r.pos++
-	if r.skipSpace() == '}' {
-		r.pos++
-		r.Close(self)
-		return nil
-	}
-	for {
-		if r.skipSpace() != '"' {
-			return r.unexpected("a key in quotes")
-		}
-		if depth >= r.maxDepth {
-			return r.errorAt(r.pos, tree.TooDeep(r.maxDepth))
-		}
-		start := r.pos
-		if err := r.readString(); err != nil {
-			return err
-		}
-		r.mayRepeatKeys = r.mayRepeatKeys || !r.Fresh(self, r.data) // Fresh: the key is certainly new in this map
-		key := string(r.data[start+1 : r.pos-1])
-		if r.skipSpace() != ':' {
-			return r.unexpected("a colon")
-		}
-		r.pos++
-		if err := r.readFieldValue(key, depth); err != nil {
-			return err
-		}
-		if done, err := r.readSeparator('}', "a comma or the end of the map"); done || err != nil {
-			r.Close(self)
-			return err
-		}
-	}
-}
+// offset is where the last token ends.
+func (r *Reader) offset() int { return int(r.decoder.InputOffset()) }
 
-// readFieldValue reads the value of a key. Unwanted items of a top-level list are skipped.
-func (r *Reader) readFieldValue(key string, depth int) error {
-	if depth != 1 || key != "items" || r.drop == nil || r.skipSpace() != '[' {
-		return r.readValue(depth + 1)
-	}
-	return r.readArray(depth+1, r.skippable)
-}
+// nextValue returns the offset of the value that the decoder reads next.
+func (r *Reader) nextValue() int { return r.valueAfter(r.offset()) }
 
-func skipNothing() (end int, skip bool) { return 0, false }
-
-// readArray reads an array from its "[" on, without the elements that skip selects.
-func (r *Reader) readArray(depth int, skip func() (end int, skip bool)) error {
-	self := r.Open(tree.List, r.pos, tree.Flow)
-	r.pos++
-	if r.skipSpace() == ']' {
-		r.pos++
-		r.Close(self)
-		return nil
-	}
-	for {
-		r.skipSpace()
-		if end, ok := skip(); ok {
-			r.Cut(r.pos, end)
-			r.pos = end
-			r.droppedItems++
-		} else if err := r.readValue(depth + 1); err != nil {
-			return err
-		}
-		if done, err := r.readSeparator(']', "a comma or the end of the list"); done || err != nil {
-			r.Close(self)
-			return err
-		}
-	}
-}
-
-// readSeparator consumes a comma, or the closing byte end.
-func (r *Reader) readSeparator(end byte, want string) (done bool, err error) {
-	switch r.skipSpace() {
-	case end:
-		r.pos++
-		return true, nil
-	case ',':
-		r.pos++
-		return false, nil
-	}
-	return false, r.unexpected(want)
+func (r *Reader) valueAfter(tokenEnd int) int {
+	return len(r.data) - len(bytes.TrimLeft(r.data[tokenEnd:], " \t\r\n,:"))
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func TestListsInBatchesAreThoseOfMarshal(t *testing.T) {
-	for _, n := range []int{0, 1, batchSize, batchSize + 1, 2 * batchSize} {
+func TestEscapedJSONIsThatOfMarshal(t *testing.T) {
+	for _, n := range []int{0, 1, 400} {
 		report := struct {
 			Head
 			Lists [][]string `json:"lists,omitempty"`
