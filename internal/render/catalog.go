@@ -69,17 +69,7 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 		return nil
 	}
 
-	r := &Renderer{
-		Planner:    g.Planner,
-		Parse:      g.Remote.Cluster.ParserFor(kind),
-		Namespace:  g.Namespace,
-		Remote:     g.Remote,
-		GitDir:     g.GitDir,
-		RemoteURLs: g.RemoteURLs,
-		chartCache: g.chartCache,
-		isCatalog:  true,
-	}
-	catalog, err := r.Graph(g.ctx, g.Input)
+	catalog, err := g.catalogRenderer(kind).Graph(g.ctx, g.Input)
 	if err != nil {
 		return nil
 	}
@@ -89,6 +79,25 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 		return mayDeliverKind && !needsDownload || showsFluxVersion(n)
 	})
 	return catalog
+}
+
+// catalogRenderer returns the renderer that the catalogs of a kind share, so that all revisions parse and build
+// what they have in common once.
+func (r *Renderer) catalogRenderer(kind model.GroupKind) *Renderer {
+	return r.catalogRenderers.Get(kind, func() *Renderer {
+		parse := r.Remote.Cluster.ParserFor(kind)
+		return &Renderer{
+			Planner:    r.Planner,
+			Parse:      parse,
+			Namespace:  r.Namespace,
+			Remote:     r.Remote,
+			GitDir:     r.GitDir,
+			RemoteURLs: r.RemoteURLs,
+			chartCache: r.chartCache,
+			store:      &manifest.Store{Parse: parse}, // Two revisions may ask for their catalogs at once.
+			isCatalog:  true,
+		}
+	})
 }
 
 // IsCatalog reports whether the graph only serves another one's `lookup`.

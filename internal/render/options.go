@@ -53,14 +53,20 @@ type Renderer struct {
 	memo         manifest.Memo[any, any]
 	concealMutex sync.Mutex
 	// The remaining fields serve Helm's `lookup`; see catalog.go.
-	catalogs        manifest.Memo[catalogKey, *Graph]
-	manifestDigests manifest.Memo[*Graph, string]
-	isCatalog       bool
+	catalogs         manifest.Memo[catalogKey, *Graph]
+	catalogRenderers manifest.Memo[model.GroupKind, *Renderer]
+	manifestDigests  manifest.Memo[*Graph, string]
+	isCatalog        bool
 }
 
 // ForgetBuilds drops the cached outputs that depend on which two revisions are compared. It must not be
 // called while a unit renders.
-func (r *Renderer) ForgetBuilds() { r.builds.DeleteFunc((*Output).dependsOnOtherRevision) }
+func (r *Renderer) ForgetBuilds() {
+	r.builds.DeleteFunc((*Output).dependsOnOtherRevision)
+	for _, catalogs := range r.catalogRenderers.Values() {
+		catalogs.ForgetBuilds()
+	}
+}
 
 // Remote reads sources outside the repository.
 type Remote struct {

@@ -36,6 +36,18 @@ func (m *Memo[K, V]) Get(key K, compute func() V) V {
 	return c.value
 }
 
+// Values returns the computed values, in no order. No call of Get may be running.
+func (m *Memo[K, V]) Values() (values []V) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, c := range m.cells {
+		if c.isSet {
+			values = append(values, c.value)
+		}
+	}
+	return values
+}
+
 // DeleteFunc forgets some values. No call of Get may be running.
 func (m *Memo[K, V]) DeleteFunc(forget func(V) bool) {
 	m.mu.Lock()
