@@ -54,7 +54,7 @@ type catalogKey struct {
 // asks. The result is nil if no file mentions the kind.
 func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 	canParseKind := g.Remote != nil && g.Remote.Cluster.ParserFor != nil
-	if g.isCatalog || !canParseKind { // the charts in a catalog must not start further catalogs
+	if g.IsCatalog() || !canParseKind { // the charts in a catalog must not start further catalogs
 		return nil
 	}
 	return g.catalogs.Get(catalogKey{g, kind}, func() *Graph { return g.buildCatalog(kind) })
@@ -95,13 +95,13 @@ func (r *Renderer) catalogRenderer(kind model.GroupKind) *Renderer {
 			RemoteURLs: r.RemoteURLs,
 			chartCache: r.chartCache,
 			store:      &manifest.Store{Parse: parse}, // Two revisions may ask for their catalogs at once.
-			isCatalog:  true,
+			serves:     r,
 		}
 	})
 }
 
 // IsCatalog reports whether the graph only serves another one's `lookup`.
-func (g *Graph) IsCatalog() bool { return g.isCatalog }
+func (g *Graph) IsCatalog() bool { return g.serves != nil }
 
 // findInCatalog returns the objects named ref that other units deliver to the requester's cluster. If
 // clusters/dev and clusters/prod both have one, rankProvider prefers the one nearer to the requester. The

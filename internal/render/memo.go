@@ -1,6 +1,10 @@
 package render
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+)
 
 // UseChartCache lets a renderer share the renders of charts with the other renderers of its command.
 func UseChartCache(r *Renderer, cache *helm.Cache) { r.chartCache = cache }
@@ -11,6 +15,11 @@ func ChartCache(g *Graph) *helm.Cache { return g.chartCache }
 // OncePerRenderer computes the value of a key once for all revisions. Each use has a key type of its own.
 func OncePerRenderer[K comparable, V any](g *Graph, key K, compute func() V) V {
 	return g.Renderer.memo.Get(key, func() any { return compute() }).(V)
+}
+
+// OncePerRepository is OncePerRenderer for a value that does not depend on the parsed kinds, so that catalogs share it.
+func OncePerRepository[K comparable, V any](g *Graph, key K, compute func() V) V {
+	return cmp.Or(g.serves, g.Renderer).memo.Get(key, func() any { return compute() }).(V)
 }
 
 // OncePerGraph is OncePerRenderer for what belongs to one revision.

@@ -56,7 +56,8 @@ type Renderer struct {
 	catalogs         manifest.Memo[catalogKey, *Graph]
 	catalogRenderers manifest.Memo[model.GroupKind, *Renderer]
 	manifestDigests  manifest.Memo[*Graph, string]
-	isCatalog        bool
+	// serves is set if this renderer makes the catalogs of another.
+	serves *Renderer
 }
 
 // ForgetBuilds drops the cached outputs that depend on which two revisions are compared. It must not be

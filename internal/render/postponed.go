@@ -29,7 +29,7 @@ func (r *Recipe) postpone(src GitSource) bool {
 	switch {
 	case !g.isComparison(), g.wantsAllSources:
 		return false
-	case g.isCatalog: // the graph exists to answer Helm's `lookup`, which needs the objects now
+	case g.IsCatalog(): // the graph exists to answer Helm's `lookup`, which needs the objects now
 		return false
 	case g.Remote == nil, !strings.Contains(src.URL, ":"): // downloads are off, or the source has no remote address
 		return false

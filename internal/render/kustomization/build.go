@@ -75,7 +75,7 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	}
 	// The build drops the schemas of CRDs for speed, but a ${variable} in one can make Flux's postBuild fail.
 	plan.KeepVariables = options.FindSubstitutionErrors != nil
-	plan.Cache = render.OncePerRenderer(r.Graph, cacheKey{}, func() *kustomize.Cache { return new(kustomize.Cache) })
+	plan.Cache = render.OncePerRepository(r.Graph, cacheKey{}, func() *kustomize.Cache { return new(kustomize.Cache) })
 	planRemotePatches(r, plan)
 	planGeneratorFiles(r, s, plan)
 	r.AddStep(b.run)

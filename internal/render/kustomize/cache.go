@@ -9,40 +9,51 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// Cache shares the work of kustomize between the builds of one manifest.Store. The same folder is often built
-// several times: by itself, as a source of an ApplicationSet, and for each commit that `init` replays. And after an
-// edit of one file, a build has all its other objects in common with the previous one.
+// Cache shares the work of kustomize between builds. The same folder is often built several times: by itself, as a
+// source of an ApplicationSet, for each kind that a chart looks up, and for each commit that `init` replays. And after
+// an edit of one file, a build has all its other objects in common with the previous one.
 //
 // The zero value is ready for concurrent use, and a nil Cache keeps nothing.
 type Cache struct {
 	runs      manifest.Memo[string, cachedRun]
+	outputs   manifest.Memo[outputKey, *manifest.File]
 	documents manifest.Memo[nodeDigest, *document]
 }
 
 type cachedRun struct {
-	output *manifest.File
-	err    error
+	text []byte
+	err  error
 	// followedLink is true if the result depends on the target of a symbolic link, which the key does not cover.
 	followedLink bool
+}
+
+// outputKey includes the store, because each store keeps other kinds of the same text.
+type outputKey struct {
+	run   string
+	store *manifest.Store
 }
 
 // run returns the parsed output of kustomize. Callers share it, and must not edit its objects.
 func (c *Cache) run(p *Plan, mode inputMode) (*manifest.File, error) {
 	if c == nil || !shortcut.Allowed() {
-		return p.runAndParse(newSandbox(p, mode))
+		return p.runAndParse(mode)
 	}
 
+	key := manifest.Hash(append(p.visibleInputs(), strconv.Itoa(int(mode)))...)
 	isOwnRun := false
-	result := c.runs.Get(manifest.Hash(append(p.visibleInputs(), strconv.Itoa(int(mode)))...), func() cachedRun {
+	result := c.runs.Get(key, func() cachedRun {
 		isOwnRun = true
 		files := newSandbox(p, mode)
-		output, err := p.runAndParse(files)
-		return cachedRun{output: output, err: err, followedLink: files.hasFollowedLink()}
+		text, err := p.runKustomize(files)
+		return cachedRun{text: text, err: err, followedLink: files.hasFollowedLink()}
 	})
-	if result.followedLink && !isOwnRun {
-		return p.runAndParse(newSandbox(p, mode))
+	switch {
+	case result.followedLink && !isOwnRun:
+		return p.runAndParse(mode)
+	case result.err != nil:
+		return nil, result.err
 	}
-	return result.output, result.err
+	return c.outputs.Get(outputKey{key, p.store}, func() *manifest.File { return p.parseOutput(result.text) }), nil
 }
 
 // visibleInputs identifies all that the sandbox shows to kustomize. It is equal only for plans with the same output.

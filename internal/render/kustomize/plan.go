@@ -63,7 +63,7 @@ type Plan struct {
 	// KeepVariables is set by a caller that substitutes ${variables}. The build normally drops the schemas of
 	// CRDs for speed. It then keeps those that contain a variable.
 	KeepVariables bool
-	// Cache may be set by the caller. All plans that share it must have the same store.
+	// Cache may be set by the caller.
 	Cache *Cache
 
 	tree  *revision.Tree

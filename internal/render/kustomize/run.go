@@ -44,12 +44,16 @@ const (
 	trimmedInput
 )
 
-func (p *Plan) runAndParse(files *sandbox) (*manifest.File, error) {
-	text, err := p.runKustomize(files)
+func (p *Plan) runAndParse(mode inputMode) (*manifest.File, error) {
+	text, err := p.runKustomize(newSandbox(p, mode))
 	if err != nil {
 		return nil, err
 	}
-	return p.store.Parse(path.Dir(p.root.file), text, manifest.WithoutPositions), nil
+	return p.parseOutput(text), nil
+}
+
+func (p *Plan) parseOutput(text []byte) *manifest.File {
+	return p.store.Parse(path.Dir(p.root.file), text, manifest.WithoutPositions)
 }
 
 // runKustomize runs kustomize in this process, on a file system that has only the plan's inputs.
