@@ -21,7 +21,7 @@ func main() {
 	flag.StringVar(&s.helm, "helm", "helm", "absolute path of helm")
 	flag.StringVar(&s.kube, "kube", "", "absolute path of the folder with kube-apiserver, etcd and kubectl")
 	flag.StringVar(&s.dir, "inputs", "", "absolute path of a folder that keeps the generated inputs for later runs")
-	flag.IntVar(&s.pools, "pools", 21_700, "pools of the must-gather; 21,700 make 826 MB")
+	flag.IntVar(&s.pools, "pools", 21_700, "pools of the must-gather; 21,700 make about 850 MB")
 	flag.IntVar(&s.clusters, "clusters", 1_000, "Clusters in each repository")
 	flag.IntVar(&s.watched, "watched", 1_000, "pools on the API server; the large row has five times as many")
 	runs := flag.Int("runs", 5, "runs of each pair")

@@ -82,6 +82,16 @@ func managers(fields int) string {
 	return b.String()
 }
 
+// wrappedCondition ends a status. kubectl wraps its message at column 80.
+const wrappedCondition = `  conditions:
+  - lastTransitionTime: "2026-09-20T09:00:00Z"
+    message: 'The controller has compared the object with its machines: all agree,
+      and nothing is left to do'
+    reason: AsExpected
+    status: "True"
+    type: Reconciled
+`
+
 // eachObject makes HostedClusters of twelve pools each, with the workload, the
 // machines and the secrets that belong to a pool.
 func eachObject(pools int, do func(text string) error) error {
@@ -104,11 +114,11 @@ func eachObject(pools int, do func(text string) error) error {
 		}
 		add("hypershift.openshift.io/v1beta1", "NodePool", "clusters", name,
 			"  annotations:\n    hypershift.openshift.io/nodePoolCurrentConfigVersion: \""+hash+"\"\nspec:\n  clusterName: "+hosted+
-				"\n  management:\n    upgradeType: Replace\n  platform:\n    type: AWS\n  release:\n    image: "+image+"\n  replicas: 3\nstatus:\n  replicas: 3\n  version: 4.18.6\n")
+				"\n  management:\n    upgradeType: Replace\n  platform:\n    type: AWS\n  release:\n    image: "+image+"\n  replicas: 3\nstatus:\n  replicas: 3\n  version: 4.18.6\n"+wrappedCondition)
 		template := "      bootstrap:\n        dataSecretName: user-data-" + name + "-" + hash + "\n      clusterName: " + hosted + "\n      version: 4.18.6\n"
-		add("cluster.x-k8s.io/v1beta1", "MachineDeployment", space, name, owner+"spec:\n  clusterName: "+hosted+"\n  replicas: 3\n  template:\n    spec:\n"+template+"status:\n  readyReplicas: 3\n  replicas: 3\n  updatedReplicas: 3\n")
+		add("cluster.x-k8s.io/v1beta1", "MachineDeployment", space, name, owner+"spec:\n  clusterName: "+hosted+"\n  replicas: 3\n  template:\n    spec:\n"+template+"status:\n  readyReplicas: 3\n  replicas: 3\n  updatedReplicas: 3\n"+wrappedCondition)
 		for m := range 3 {
-			add("cluster.x-k8s.io/v1beta1", "Machine", space, fmt.Sprintf("%s-%d", name, m), "spec:\n"+strings.ReplaceAll(template, "\n    ", "\n")[4:]+"status:\n  phase: Running\n")
+			add("cluster.x-k8s.io/v1beta1", "Machine", space, fmt.Sprintf("%s-%d", name, m), "spec:\n"+strings.ReplaceAll(template, "\n    ", "\n")[4:]+"status:\n  phase: Running\n"+wrappedCondition)
 		}
 		for i, kind := range []string{"token", "user-data"} {
 			add("v1", "Secret", space, kind+"-"+name+"-"+hash, owner+"data:\n  value: "+strings.Repeat(hash[i:i+4], 600)+"\ntype: Opaque\n")

@@ -30,7 +30,13 @@ func (s suite) scriptWorks() []work {
 			ours: s.gate(l, clusters, "class"), peer: s.script(l, clusters, program, loop), once: true, ratio: 0.1,
 		}
 	}
-	return []work{row(flux, s.kustomize, buildEach, "kustomize build"), row(helm, s.helm, templateEach, "helm template")}
+	// Most real repositories have a few dozen folders, so that start-up counts.
+	const fewClusters = 20
+	small := work{
+		id: "script/small", name: "`flux/one` with 20 Clusters; `kustomize build` for every unit at both revisions",
+		ours: s.gate(flux, fewClusters, "one", "--changed-only"), peer: s.script(flux, fewClusters, s.kustomize, buildEach), ratio: 0.5,
+	}
+	return []work{row(flux, s.kustomize, buildEach, "kustomize build"), row(helm, s.helm, templateEach, "helm template"), small}
 }
 
 // script runs a loop over main and the branch with the ClusterClass edit.
