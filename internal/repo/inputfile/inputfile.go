@@ -15,6 +15,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
@@ -31,7 +32,16 @@ var (
 // Decode returns the content in UTF-8, without a byte order mark or leading warnings. Lines keep their
 // numbers. If the content is only a command's error message, it is returned with ErrErrorMessage.
 func Decode(content io.Reader) (io.Reader, error) {
-	in := bufio.NewReaderSize(asUTF8(content), headSize)
+	// A dump has many small files, so the caller's buffer is kept if the text cannot begin with a byte order mark.
+	in := bufio.NewReaderSize(content, headSize)
+	first, err := peek(in, 1)
+	if err != nil {
+		return nil, err
+	}
+	if len(first) > 0 && first[0] >= utf8.RuneSelf {
+		in = bufio.NewReaderSize(asUTF8(in), headSize)
+	}
+
 	skipped, err := skipWarnings(in)
 	if err != nil {
 		return nil, err
