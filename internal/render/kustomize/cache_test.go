@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Each edit is built with the cache that the previous builds have filled. YAML uses no cache, so it is the reference.
@@ -58,5 +59,27 @@ text: >
 
 		require.Len(t, got.Objects, 2, edit)
 		assert.Equal(t, lists.Map(store.Parse("app", text, 0).Objects, canonical), lists.Map(got.Objects, canonical), edit)
+	}
+}
+
+func TestStoresThatShareACacheKeepTheirOwnKinds(t *testing.T) {
+	tree := pipelinetest.Tree(`-- app/kustomization.yaml --
+namespace: fleet
+resources: [a.yaml]
+-- app/a.yaml --
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: a}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: a}}
+`)
+	cache := new(kustomize.Cache)
+	for _, kind := range []string{"ServiceAccount", "Service"} {
+		options, _ := source.Options{Kinds: func(gk model.GroupKind) bool { return gk.Kind == kind }}.Pipeline()
+		plan := kustomize.Load(tree, &manifest.Store{Parse: options.Parse}, "app", model.Value{})
+		plan.Cache = cache
+
+		got, err := plan.Build(nil)
+
+		require.Nil(t, err)
+		assert.Equal(t, []string{kind}, lists.Map(got.Objects, func(o *model.Object) string { return o.Kind }))
 	}
 }
