@@ -16,7 +16,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo help check test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers management-cluster drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo help check test test-compile test-unit test-integration test-race test-argocd test-flux-latest test-helm-controller laws twins hidden oracle controllers management-cluster drains replay upstream fuzz bench lint build install krew-install generate docs golden image release-snapshot reproducible clean
 
 ##@ Build and install
 
@@ -158,14 +158,6 @@ replay: build
 upstream:
 	@go run -C hack/upstream . -clones '$(abspath $(CLONES))'
 
-# The changed conditions of the rules that no test notices. Another SEED draws others.
-# A change can make a test eat all memory.
-SAMPLE ?= 40
-RULES ?= ./checks/nodepool ./checks/topology ./checks/machinepool/flow ./checks/rollout/internal/...
-mutate:
-	tested=$$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(RULES) | sed "s|^$$(go list -m)|.|") && \
-		ulimit -v 12000000 && cd hack/mutate && go run . -seed $(SEED) -sample $(SAMPLE) $$tested
-
 # Every fuzz target for a minute each: a run for the night.
 FUZZTIME ?= 60s
 fuzz:
@@ -179,10 +171,6 @@ bench:
 		$(if $(value ROWS),kustomize=$$(hack/tool.sh kustomize) && helm=$$(hack/tool.sh helm) && kube=$$(hack/tool.sh kube) &&) \
 		cd hack/bench && go run . -out ../../docs/performance.md -rows '$(value ROWS)' -binary "$(CURDIR)/bin/bench/kubectl-rollout_pin" \
 		-kubeconform "$$conform/kubeconform" $(if $(value ROWS),-kustomize "$$kustomize/kustomize" -helm "$$helm/helm" -kube "$$kube")
-
-# Prints what each hostile input costs.
-trust:
-	go test ./plugin/e2e/cli -run TestHostileInputs -count 1 -v
 
 ##@ Maintain
 
