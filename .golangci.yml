@@ -53,7 +53,7 @@ linters:
       - path: checks/rollout/engine/
         text: SA1019.*v1beta1
 issues:
-  # Tests and hack/ modules are linted from this revision on. hack/lint.sh also
+  # Tests and the other modules are linted from this revision on. hack/lint.sh also
   # checks the older code of the main module.
   new-from-rev: 7a12dc353243e3cc01139685633c9c512dc3bab4
   max-issues-per-linter: 0

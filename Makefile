@@ -58,7 +58,7 @@ PACKAGES ?= ./...
 test-unit:
 	go test -short -run '$(value RUN)' $(PACKAGES)
 
-# Finds compile errors in all tests, including those below hack.
+# Finds compile errors in all tests, including those of the other modules.
 test-compile:
 	@hack/test.sh compile
 
@@ -84,15 +84,15 @@ test-race:
 
 # The PreSync hook against a real Argo CD.
 test-argocd:
-	@hack/gitops/argocd.sh
+	@test/gitops/argocd.sh
 
 # The Flux tests of test-integration, against the latest kustomize-controller.
 test-flux-latest:
-	@hack/gitops/flux-latest.sh $(if $(value RUN),-run '$(value RUN)')
+	@test/gitops/flux-latest.sh $(if $(value RUN),-run '$(value RUN)')
 
 # Verdicts about Helm releases against the real helm-controller and kustomize-controller.
 test-helm-controller: build
-	@hack/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
+	@test/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
 
 ##@ Search for bugs, and measure
 
@@ -122,7 +122,7 @@ hidden:
 SEED ?= 1
 CHANGES ?= 5000
 oracle:
-	cd hack/oracle && go test -timeout 60m . -v -args -seed $(SEED) -changes $(CHANGES)
+	cd test/oracle && go test -timeout 60m . -v -args -seed $(SEED) -changes $(CHANGES)
 
 # What rolls and why, against Cluster API's controllers at work on a real API server:
 #   make controllers SEED=4711 CHANGES=10 ROLLOUTS=10 WAITS=10 FAULTS=10
@@ -131,14 +131,14 @@ ROLLOUTS ?= 50
 WAITS ?= 50
 FAULTS ?= 200
 controllers:
-	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
+	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd test/controllers && \
 		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS) \
 		-waits $(WAITS) -running 30 -faults $(FAULTS) -slow 10
 
 # Starts an API server with Cluster API's CRDs and webhooks. It stays open until Ctrl-C:
 #   kubectl --kubeconfig bin/management-cluster.kubeconfig get crds
 management-cluster:
-	mkdir -p bin && KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
+	mkdir -p bin && KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd test/controllers && \
 		go test -timeout 0 -run '^TestManagementCluster$$' -args -keep-open '$(CURDIR)/bin/management-cluster.kubeconfig'
 
 # The forecast of drains, against rollouts with a real API server and scheduler:
@@ -152,11 +152,11 @@ drains:
 #   make replay CLONES=/path/to/clones SETUP=charts REPOS=k0rdent
 replay: SETUP = both
 replay: build
-	go run -C hack/replay . -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
+	go run ./hack/replay -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
 
 # The changed functions and CRDs, and the releases, of other projects since the revisions that we cite. See hack/upstream/README.md.
 upstream:
-	@go run -C hack/upstream . -clones '$(abspath $(CLONES))'
+	@go run ./hack/upstream -clones '$(abspath $(CLONES))'
 
 # Every fuzz target for a minute each: a run for the night.
 FUZZTIME ?= 60s

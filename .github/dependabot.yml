@@ -1,6 +1,6 @@
 version: 2
 updates:
-# After an update, run hack/align.sh to give the modules below hack the same versions.
+# After an update, run hack/align.sh to give the modules below test and hack the same versions.
 - package-ecosystem: gomod
   directory: /
   schedule: {interval: weekly}
@@ -26,7 +26,7 @@ updates:
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
 # The tests compare the plugin with these components.
 - package-ecosystem: gomod
-  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/flux-latest, /hack/helm-controller, /hack/kube]
+  directories: [/test, /hack/tools/argocd, /hack/tools/flux, /hack/tools/flux-latest, /hack/tools/helm-controller, /hack/tools/kube]
   schedule: {interval: monthly}
   allow:
   - {dependency-name: github.com/openshift/hypershift/api, dependency-type: all}

@@ -28,11 +28,11 @@ strict=errcheck,gocritic,revive
 # a workspace, a module reuses the analysis of Kubernetes, which takes minutes.
 workspaces=$(mktemp -d)
 trap 'rm -rf "$workspaces"' EXIT
-for module in hack/*/go.mod; do
+for module in $(git ls-files 'hack/*/go.mod' test/go.mod test/gitops/go.mod); do
   module=${module%/go.mod}
   [ -n "$(git diff --name-only --diff-filter=d "$since" -- "$module/*.go"; git ls-files --others --exclude-standard "$module/*.go")" ] || continue
   echo "==> Linting new code in $module"
-  export GOWORK=$workspaces/${module#hack/}.work
+  export GOWORK=$workspaces/${module//\//-}.work
   go work init "$PWD/$module"
   "$golangci" run "./$module/..." || status=$?
 done

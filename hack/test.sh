@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Compiles the tests, or runs one of the two halves. Further arguments go to go test.
 #
-#   hack/test.sh compile       compiles all tests, including those below hack, and runs none
+#   hack/test.sh compile       compiles all tests, including those of other modules, and runs none
 #   hack/test.sh go            the tests that need only Go
 #   hack/test.sh e2e           those of them that are below plugin/e2e
 #   hack/test.sh integration   the tests with real components, which it builds first
 #   hack/test.sh stage NAME    one stage of those, if the environment names the components
 #
 # A test of the second half is named TestIntegration..., or lies in a package of server_packages
-# or in a module below hack. It skips with a reason if a program of the system is missing.
+# or in a module below test or hack. It skips with a reason if a program of the system is missing.
 # ROLLOUT_PIN_REQUIRE=all turns those skips into failures.
 #
 # ROLLOUT_PIN_SAMPLE is the seed of the sample that sweeps take of their inputs, or "all". Without it,
@@ -20,8 +20,10 @@ cd "$(dirname "$0")/.."
 # Every test of these packages runs on an API server.
 server_packages=(./plugin/e2e/livetest ./plugin/e2e/policytest)
 
-modules_with_tests() {
+# These folders have tests, and are outside the main module. Each is a stage.
+outside_tests() {
   local module
+  printf '%s\n' test/*/ | sed 's|/$||'
   for module in hack/*/go.mod; do
     [ -z "$(find "${module%/go.mod}" -name '*_test.go')" ] || echo "${module%/go.mod}"
   done
@@ -46,7 +48,7 @@ pin_times_of_repository() { touch -c -t 200001010000 . .git 2>/dev/null || true;
 # go list -export compiles without linking, which would take most of the time.
 compile_tests() {
   local status=0 module
-  for module in . $(modules_with_tests); do
+  for module in . $(outside_tests); do
     go list -C "$module" -export -test ./... >/dev/null || status=$?
   done
   return $status
@@ -71,14 +73,14 @@ test_integration() {
   export KUBEBUILDER_ASSETS ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_KREW ROLLOUT_PIN_FLUX ROLLOUT_PIN_HELM
 
   # A stage often waits for its servers, so several run at a time, the longest first.
-  local longest=(hack/gitops hack/controllers "${server_packages[@]}" programs)
-  printf '%s\n' "${longest[@]}" $(modules_with_tests) | awk '!seen[$0]++' |
+  local longest=(test/gitops test/controllers "${server_packages[@]}" programs)
+  printf '%s\n' "${longest[@]}" $(outside_tests) | awk '!seen[$0]++' |
     xargs -P 3 -I {} hack/test.sh stage {} "$@"
 }
 
 list_files() { git ls-files -z --cached --others --exclude-standard -- "$@"; }
 
-# Go repeats a test only for the files of its own module, but the modules below hack build the plugin
+# Go repeats a test only for the files of its own module, but the other modules build the plugin
 # and apply the shipped manifests. So every file counts as their input, except for other modules' tests
 # and tools, the READMEs, and the pages of the manual that the module's code does not name.
 digest_of_inputs() { # digest_of_inputs MODULE
@@ -87,7 +89,7 @@ digest_of_inputs() { # digest_of_inputs MODULE
     named+=("docs/*$page")
   done
   # A file that was deleted but is still in git's index gives an error, which changes the digest too.
-  { list_files . ':!*_test.go' ':!*/testdata/*' ':!hack/*.go' ':!docs' ':!*README.md' ':!CONTRIBUTING.md' && list_files "${named[@]}"; } |
+  { list_files . ':!*_test.go' ':!*/testdata/*' ':!hack/*.go' ':!test/*.go' ':!docs' ':!*README.md' ':!CONTRIBUTING.md' && list_files "${named[@]}"; } |
     { xargs -0 cksum 2>&1 || true; } | git hash-object --stdin
 }
 
@@ -108,7 +110,7 @@ test_module() { # test_module MODULE [FLAG...]
 
 test_stage() { # test_stage NAME [FLAG...]
   case $1 in
-  hack/*) test_module "$@" ;;
+  hack/* | test/*) test_module "$@" ;;
   programs)
     go test -timeout 60m -run '^TestIntegration' "${@:2}" \
       $(packages_with_integration_tests | grep -vxF "$(printf '%s\n' "${server_packages[@]}")")

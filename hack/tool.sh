@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the tools of one module below hack/ and prints the folder they are in.
+# Builds the tools of one module below hack/tools, or of hack/bench, and prints the folder they are in.
 #
 #   hack/tool.sh kube        kube-apiserver etcd kube-controller-manager kube-scheduler kubectl
 #   hack/tool.sh lint        golangci-lint
@@ -24,7 +24,9 @@ if [ "$tool" = kube ] && [ -n "${KUBEBUILDER_ASSETS:-}" ]; then
   echo "$KUBEBUILDER_ASSETS"
   exit
 fi
-key=$( { go env GOVERSION GOOS GOARCH; cat "$tool/go.mod" "$tool/go.sum" kube/build.sh; } | sha256sum | cut -c1-16)
+pin=tools/$tool
+[ "$tool" != bench ] || pin=bench
+key=$( { go env GOVERSION GOOS GOARCH; cat "$pin/go.mod" "$pin/go.sum" tools/kube/build.sh; } | sha256sum | cut -c1-16)
 dir=${XDG_CACHE_HOME:-$HOME/.cache}/rollout-pin/$tool-$key
 mkdir -p "$dir"
 exec 9>"$dir/.lock"
@@ -32,7 +34,7 @@ command -v flock >/dev/null && flock 9 # two callers build once
 build() { # build NAME [FLAG...] PACKAGE
   [ -x "$dir/$1" ] && return
   echo "Building $1 (once; cached in $dir)" >&2
-  (cd "$tool" && go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
+  (cd "$pin" && go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
   mv "$dir/$1.tmp" "$dir/$1"
 }
 # These tools share no build cache with the plugin, so they are compiled without optimisation, which is quicker.
@@ -43,8 +45,8 @@ build_unoptimised() { # build_unoptimised NAME PACKAGE
 build_flux_controller() { # build_flux_controller NAME
   [ -x "$dir/$1" ] && return
   local module=github.com/fluxcd/$1
-  go -C "$tool" mod download "$module"
-  cat "$(go -C "$tool" list -m -f '{{.Dir}}' "$module")"/config/crd/bases/*.yaml >"$dir/crds.yaml"
+  go -C "$pin" mod download "$module"
+  cat "$(go -C "$pin" list -m -f '{{.Dir}}' "$module")"/config/crd/bases/*.yaml >"$dir/crds.yaml"
   build_unoptimised "$1" "$module"
 }
 case $tool in
@@ -52,7 +54,7 @@ kube)
   for name in kube-apiserver etcd kube-controller-manager kube-scheduler kubectl; do
     [ -x "$dir/$name" ] && continue
     echo "Building $name (once, for several minutes; cached in $dir)" >&2
-    OUT=$dir kube/build.sh "$name" >&2
+    OUT=$dir tools/kube/build.sh "$name" >&2
   done
   ;;
 actionlint) build actionlint github.com/rhysd/actionlint/cmd/actionlint ;;

@@ -24,7 +24,7 @@ jobs:
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
-        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/**/go.sum', 'test/**/go.sum') }}
     - run: .ci/run full lint
   go:
     runs-on: ubuntu-24.04
@@ -67,7 +67,7 @@ jobs:
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
-        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/**/go.sum', 'test/**/go.sum') }}
     - name: Allow the namespaces in which the tests run Jobs and containers
       run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run full programs test-compile test-integration
@@ -84,7 +84,7 @@ jobs:
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
-        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/**/go.sum', 'test/**/go.sum') }}
     - name: Install Redis, and allow the network namespace of the tests
       run: |
         sudo apt-get update -qq
@@ -103,7 +103,7 @@ jobs:
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
-        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/**/go.sum', 'test/**/go.sum') }}
     - name: Allow the namespaces in which the tests run Jobs
       run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: make test-flux-latest
@@ -119,5 +119,5 @@ jobs:
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
-        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/**/go.sum', 'test/**/go.sum') }}
     - run: make test-helm-controller

@@ -18,7 +18,7 @@ jobs:
     - name: Clone the cited repositories
       # The next step reports a repository that could not be cloned.
       run: |
-        for repository in $(go run -C hack/upstream . -repositories); do
+        for repository in $(go run ./hack/upstream -repositories); do
           git clone --quiet --bare "https://github.com/$repository" "$RUNNER_TEMP/clones/${repository/\//+}" || true
         done
     - run: make upstream CLONES="$RUNNER_TEMP/clones"

@@ -27,7 +27,7 @@ type options struct{ program, lists, clones, setUp, repos string }
 func main() {
 	var o options
 	flag.StringVar(&o.program, "program", "", "absolute path of the plugin")
-	flag.StringVar(&o.lists, "lists", "../../testdata", "folder with the lists")
+	flag.StringVar(&o.lists, "lists", "testdata", "folder with the lists")
 	flag.StringVar(&o.clones, "clones", "", "absolute path of a folder with a clone OWNER+NAME of each repository")
 	flag.StringVar(&o.setUp, "setup", "both", "none, proposals, charts or both")
 	flag.StringVar(&o.repos, "repos", "", "regular expression for the repositories to replay")

@@ -23,7 +23,7 @@ func main() {
 	list := flag.Bool("repositories", false, "only list the cited repositories")
 	flag.Parse()
 
-	citations, err := readCitations(os.DirFS("../.."))
+	citations, err := readCitations(os.DirFS("."))
 	switch {
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "error:", err)

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
-// TestTable in hack/apiserver keeps a row in table.txt for each field of the CRD.
+// TestTable in test/apiserver keeps a row in table.txt for each field of the CRD.
 func TestEveryFieldOfTheCRDIsClassified(t *testing.T) {
 	for _, name := range []string{"table.txt", "supplement.txt"} {
 		text, err := os.ReadFile("../../../internal/model/crd/" + name)

@@ -32,7 +32,7 @@ func TestEveryTestPackageIsIsolated(t *testing.T) {
 		return nil
 	})
 	require.NoError(t, err)
-	require.Contains(t, packages, filepath.Join(root, "hack", "oracle"), "other modules count too")
+	require.Contains(t, packages, filepath.Join(root, "test", "oracle"), "other modules count too")
 	for _, dir := range packages {
 		files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
 		require.NoError(t, err)

@@ -4,7 +4,7 @@
 // opens. So a test that runs `kubectl apply -k gitops/monitoring` would still pass from the cache after
 // that folder was broken, unless it calls Track(t, "gitops/monitoring").
 //
-// This works only in the main module. hack/test.sh does the same for the modules below hack.
+// This works only in the main module. hack/test.sh does the same for the other modules.
 package worktree
 
 import (

@@ -38,7 +38,7 @@ func TestEveryNodePoolConditionIsClassified(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs HyperShift's API module")
 	}
-	dir := moduleDir(t, "../../../hack/apiserver", "github.com/openshift/hypershift/api")
+	dir := moduleDir(t, "../../../test", "github.com/openshift/hypershift/api")
 	// The file holds types and reasons. Not every reason says so in its name.
 	notAType := regexp.MustCompile(`Reason$|Prefix$|Invalid|^IgnitionNotReached$`)
 	found := 0
@@ -54,7 +54,7 @@ func TestEveryNodePoolConditionIsClassified(t *testing.T) {
 // moduleDir finds the source of a module at the version that the module in dir requires.
 func moduleDir(t *testing.T, dir, module string) string {
 	t.Helper()
-	worktree.Track(t, "go.mod", "hack/apiserver/go.mod")
+	worktree.Track(t, "go.mod", "test/go.mod")
 	out, err := exec.CommandContext(t.Context(), "go", "-C", dir, "mod", "download", "-json", module).Output()
 	require.NoError(t, err, "%s", out)
 	var downloaded struct{ Dir string }

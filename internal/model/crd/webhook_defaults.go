@@ -10,7 +10,7 @@ import (
 )
 
 // The API server calls Cluster API's mutating webhooks before it validates an object against its CRD. So a
-// manifest may break the schema in a field that a webhook repairs. TestAdmissionSweep in hack/apiserver
+// manifest may break the schema in a field that a webhook repairs. TestAdmissionSweep in test/apiserver
 // compares this file with the running webhooks.
 
 // webhookDefaults is what the mutating webhook of a kind does to the fields that the CRD restricts.

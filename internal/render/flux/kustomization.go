@@ -30,7 +30,7 @@ func kustomizationPaths(g *render.Graph, def *render.Object) []render.SourcePath
 // build, substitute variables, add common metadata.
 //
 // Flux's generator works only on a folder on disk, so its rules are repeated here. A test in
-// hack/gitops compares the result with what kustomize-controller applies.
+// test/gitops compares the result with what kustomize-controller applies.
 func planKustomization(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")

@@ -44,19 +44,19 @@ func TestSupportedVersionsAreThoseThatTestsBuild(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	fluxGuide := fixture.Read(t, filepath.Join(top, "docs", "guides", "flux.md"))
 
-	assertSaysf(t, readme, "| Cluster API | %s", builtVersion(t, "controllers", "sigs.k8s.io/cluster-api"))
-	assertSaysf(t, readme, "| Argo CD | %s.", builtVersion(t, "argocd", "github.com/argoproj/argo-cd/v3"))
-	assertSaysf(t, readme, "| Kubernetes | %s |", builtVersion(t, "kube", "k8s.io/kubernetes"))
+	assertSaysf(t, readme, "| Cluster API | %s", builtVersion(t, "test", "sigs.k8s.io/cluster-api"))
+	assertSaysf(t, readme, "| Argo CD | %s.", builtVersion(t, "hack/tools/argocd", "github.com/argoproj/argo-cd/v3"))
+	assertSaysf(t, readme, "| Kubernetes | %s |", builtVersion(t, "hack/tools/kube", "k8s.io/kubernetes"))
 	for _, page := range []string{readme, fluxGuide} {
-		assertSaysf(t, page, "kustomize-controller %s", builtVersion(t, "flux", "github.com/fluxcd/kustomize-controller"))
-		assertSaysf(t, page, "helm-controller %s", builtVersion(t, "helm-controller", "github.com/fluxcd/helm-controller"))
+		assertSaysf(t, page, "kustomize-controller %s", builtVersion(t, "hack/tools/flux", "github.com/fluxcd/kustomize-controller"))
+		assertSaysf(t, page, "helm-controller %s", builtVersion(t, "hack/tools/helm-controller", "github.com/fluxcd/helm-controller"))
 	}
 }
 
-// builtVersion returns the version of a module that the go.mod of a folder below hack requires.
+// builtVersion returns the version of a module that the go.mod of a folder requires.
 func builtVersion(t *testing.T, folder, module string) string {
 	t.Helper()
-	goMod := fixture.Read(t, filepath.Join(top, "hack", folder, "go.mod"))
+	goMod := fixture.Read(t, filepath.Join(top, folder, "go.mod"))
 	match := regexp.MustCompile(regexp.QuoteMeta(module) + ` (v\S+)`).FindStringSubmatch(goMod)
 	require.NotNil(t, match, "hack/%s/go.mod does not require %s", folder, module)
 	return match[1]

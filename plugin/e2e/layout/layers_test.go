@@ -10,6 +10,7 @@ import (
 // layers lists folders from the top. A package belongs to the longest folder that holds it,
 // and imports only its own row and those below. ARCHITECTURE.md shows this table.
 var layers = [][]string{
+	{"hack"},
 	{"cmd", "plugin"},
 	{"plugin/internal/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
 	{"plugin/source", "plugin/internal/catalog"},

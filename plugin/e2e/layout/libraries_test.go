@@ -20,7 +20,7 @@ var controllers = []struct {
 }{
 	{
 		name: "helm-controller",
-		pin:  "hack/helm-controller",
+		pin:  "hack/tools/helm-controller",
 		libraries: []string{
 			"github.com/Masterminds/semver/v3", "github.com/Masterminds/sprig/v3", "github.com/fluxcd/pkg/apis/meta",
 			"github.com/fluxcd/pkg/chartutil", "github.com/gobwas/glob", "github.com/santhosh-tekuri/jsonschema/v6",
@@ -29,7 +29,7 @@ var controllers = []struct {
 	},
 	{
 		name: "kustomize-controller",
-		pin:  "hack/flux-latest",
+		pin:  "hack/tools/flux-latest",
 		libraries: []string{
 			"github.com/fluxcd/pkg/envsubst", "github.com/fluxcd/pkg/sourceignore", "go.yaml.in/yaml/v2", "go.yaml.in/yaml/v3",
 			"sigs.k8s.io/kustomize/api", "sigs.k8s.io/kustomize/kyaml", "sigs.k8s.io/yaml",
@@ -37,7 +37,7 @@ var controllers = []struct {
 	},
 	{
 		name: "Argo CD",
-		pin:  "hack/argocd",
+		pin:  "hack/tools/argocd",
 		libraries: []string{
 			"dario.cat/mergo", "github.com/bmatcuk/doublestar/v4", "github.com/evanphx/json-patch/v5", "github.com/gosimple/slug",
 			"github.com/itchyny/gojq", "github.com/valyala/fasttemplate",

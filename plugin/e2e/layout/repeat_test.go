@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// sampleModule names one page of the manual, as the tests of hack/gitops do.
+// sampleModule names one page of the manual, as the tests of test/gitops do.
 const sampleModule = `package sample
 
 import "testing"
@@ -19,7 +19,7 @@ import "testing"
 func Test(t *testing.T) { t.Log("docs/guide.md") }
 `
 
-func TestModuleBelowHackIsRepeatedAfterAnEditOfItsInputs(t *testing.T) {
+func TestAnotherModuleIsRepeatedAfterAnEditOfItsInputs(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it compiles and links a test")
 	}
@@ -37,7 +37,7 @@ func TestModuleBelowHackIsRepeatedAfterAnEditOfItsInputs(t *testing.T) {
 		return string(out)
 	}
 	isRepeated := func() bool {
-		return !strings.Contains(run("bash", "hack/test.sh", "stage", "hack/sample"), "(cached)")
+		return !strings.Contains(run("bash", "hack/test.sh", "stage", "test/sample"), "(cached)")
 	}
 
 	for _, script := range []string{"hack/test.sh", "hack/env.sh"} {
@@ -45,8 +45,8 @@ func TestModuleBelowHackIsRepeatedAfterAnEditOfItsInputs(t *testing.T) {
 		require.NoError(t, err)
 		write(script, string(text))
 	}
-	write("hack/sample/go.mod", "module sample\n")
-	write("hack/sample/sample_test.go", sampleModule+"// No earlier run has this result: "+time.Now().String())
+	write("test/sample/go.mod", "module sample\n")
+	write("test/sample/sample_test.go", sampleModule+"// No earlier run has this result: "+time.Now().String())
 	run("git", "init")
 	require.True(t, isRepeated())
 
@@ -55,7 +55,7 @@ func TestModuleBelowHackIsRepeatedAfterAnEditOfItsInputs(t *testing.T) {
 		"go.sum":                           true,
 		"gitops/rbac/check.yaml":           true,
 		"testdata/cases/a/b/README.md":     true,
-		"hack/sample/testdata/live.yaml":   true,
+		"test/sample/testdata/live.yaml":   true,
 		"docs/guide.md":                    true,
 		"docs/other.md":                    false,
 		"plugin/e2e/check/check_test.go":   false,

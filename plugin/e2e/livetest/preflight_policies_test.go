@@ -44,7 +44,7 @@ type write struct {
 }
 
 // recordedWrites reads what a real Argo CD wrote without policies: a line for each state of the Application.
-// To record again: hack/gitops/argocd.sh -run TestArgoCDPolicies/NAME/none -args -record
+// To record again: test/gitops/argocd.sh -run TestArgoCDPolicies/NAME/none -args -record
 func recordedWrites(t *testing.T, p *plane, dir, namespace string) []write {
 	var writes []write
 	for recording := range refusals {

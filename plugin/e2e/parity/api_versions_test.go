@@ -18,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-// These tests use a cluster that converts objects, or fails to. hack/controllers has one with the real webhooks.
+// These tests use a cluster that converts objects, or fails to. test/controllers has one with the real webhooks.
 
 func objectsOf(t *testing.T, file string) []*object {
 	text, err := os.ReadFile(file)

@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// The tests in hack/controllers cover what running controllers can show. These cover
+// The tests in test/controllers cover what running controllers can show. These cover
 // the limits of time, and what cannot be computed.
 
 func object(t *testing.T, text string) *model.Object {
