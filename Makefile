@@ -149,8 +149,8 @@ drains:
 		go test ./plugin/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)
 
 # The public commits of docs/accuracy.md. CLONES has a mirror OWNER+NAME of each repository that it lists:
-#   make replay CLONES=/path/to/clones SETUP=charts REPOS=k0rdent
-replay: SETUP = both
+#   make replay CLONES=/path/to/clones SETUP=none REPOS=k0rdent
+replay: SETUP = charts
 replay: build
 	go run ./hack/replay -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
 

@@ -29,7 +29,7 @@ func main() {
 	flag.StringVar(&o.program, "program", "", "absolute path of the plugin")
 	flag.StringVar(&o.lists, "lists", "testdata", "folder with the lists")
 	flag.StringVar(&o.clones, "clones", "", "absolute path of a folder with a clone OWNER+NAME of each repository")
-	flag.StringVar(&o.setUp, "setup", "both", "none, proposals, charts or both")
+	flag.StringVar(&o.setUp, "setup", "charts", "none, proposals, charts or both")
 	flag.StringVar(&o.repos, "repos", "", "regular expression for the repositories to replay")
 	flag.Parse()
 

@@ -56,7 +56,11 @@ func (r *replayer) replay(repo string, commits []commit, total *tally) error {
 		if err != nil {
 			return err
 		}
-		record(c, score(c.truth, got), got.firstLine)
+		outcome := score(c.truth, got)
+		if outcome == unknown && r.charts && got.onlyLacksDownloads() {
+			outcome = lacksCopy
+		}
+		record(c, outcome, got.firstLine)
 	}
 	return nil
 }
@@ -120,10 +124,36 @@ func (r *replayer) runAt(dir, id string, args []string) (answer, error) {
 		}
 		args = append(args, flags...)
 	}
-	return r.run(dir, append(args, "--fetch=false", "-o", "json"))
+	return r.ask(dir, append(args, "--fetch=false"))
 }
 
-func (r *replayer) run(dir string, args []string) (answer, error) {
+// ask reads the report as JSON. That has no verdict, so a blocked commit is checked again for it.
+func (r *replayer) ask(dir string, args []string) (answer, error) {
+	report, err := r.run(dir, append(args, "-o", "json"))
+	got := answer{exitCode: report.exitCode, firstLine: firstLineOf(report.stderr)}
+	if err != nil || got.exitCode != 0 && got.exitCode != 1 {
+		return got, err
+	}
+	if err := json.Unmarshal([]byte(report.stdout), &got); err != nil || got.exitCode == 0 {
+		return got, err
+	}
+
+	text, err := r.run(dir, args)
+	got.firstLine = firstLineOf(text.stdout)
+	return got, err
+}
+
+func firstLineOf(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
+}
+
+type output struct {
+	exitCode       int
+	stdout, stderr string
+}
+
+func (r *replayer) run(dir string, args []string) (output, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), runLimit)
 	defer cancel()
 
@@ -134,14 +164,7 @@ func (r *replayer) run(dir string, args []string) (answer, error) {
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+os.DevNull, "ROLLOUT_PIN_CACHE="+filepath.Join(r.clones.scratch, "cache"))
 	out, err := cmd.Output()
 	if cmd.ProcessState == nil {
-		return answer{}, err
+		return output{}, err
 	}
-
-	got := answer{exitCode: cmd.ProcessState.ExitCode()}
-	got.firstLine, _, _ = strings.Cut(stderr.String(), "\n")
-	if got.exitCode != 0 && got.exitCode != 1 {
-		return got, nil
-	}
-	err = json.Unmarshal(out, &got)
-	return got, err
+	return output{exitCode: cmd.ProcessState.ExitCode(), stdout: string(out), stderr: stderr.String()}, nil
 }

@@ -8,7 +8,8 @@ import (
 
 // answer is what one run of the plugin gave.
 type answer struct {
-	exitCode  int
+	exitCode int
+	// firstLine is the verdict of a blocked commit, or else the first line of standard error.
 	firstLine string
 
 	Rollouts, NodePools []verdict
@@ -19,7 +20,10 @@ type answer struct {
 
 type verdict struct{ Rolls string }
 
-type finding struct{ Rule, Severity string }
+type finding struct {
+	Rule, Severity string
+	Fix            struct{ Description string }
+}
 
 type result string
 
@@ -28,6 +32,8 @@ const (
 	right result = "right"
 	// unknown is blocked only for lack of a verdict.
 	unknown result = "unknown"
+	// lacksCopy is blocked only for a download that the CI job would make. Nobody knows the job's answer.
+	lacksCopy result = "no-copy"
 	// unsafe passes, although it rolls, shrinks a pool in a risky way, is refused or breaks a build.
 	unsafe result = "unsafe"
 	// wrong is any other mismatch, such as a false rollout.
@@ -52,6 +58,8 @@ func score(truth string, got answer) result {
 		return right
 	case got.exitCode != 1:
 		return failed
+	case truth == "broken" && strings.HasPrefix(got.firstLine, "Verdict: does not build"):
+		return right
 	case truth == "rolls" && slices.Contains(slices.Concat(got.Rollouts, got.NodePools), verdict{Rolls: "yes"}):
 		return right
 	case truth == "shrinks" && slices.ContainsFunc(got.Findings, func(f finding) bool { return f.Rule == "rollout/scale-down" }):
@@ -66,6 +74,13 @@ func score(truth string, got answer) result {
 
 func (a answer) hasErrorBeside(rules ...string) bool {
 	return slices.ContainsFunc(a.Findings, func(f finding) bool { return f.Severity == "error" && !slices.Contains(rules, f.Rule) })
+}
+
+// onlyLacksDownloads reports whether each error advises a download.
+func (a answer) onlyLacksDownloads() bool {
+	return !slices.ContainsFunc(a.Findings, func(f finding) bool {
+		return f.Severity == "error" && !strings.Contains(f.Fix.Description, "run with --fetch")
+	})
 }
 
 type tally struct {
@@ -84,7 +99,7 @@ func newTally() *tally { return &tally{results: map[result]int{}} }
 
 func (t *tally) add(c commit, outcome result) {
 	t.results[outcome]++
-	if outcome == missing || !isHarmless(c.truth) {
+	if outcome == missing || outcome == lacksCopy || !isHarmless(c.truth) {
 		return
 	}
 
@@ -100,7 +115,7 @@ func (t *tally) add(c commit, outcome result) {
 
 func (t *tally) summary() string {
 	var counts []string
-	for _, outcome := range []result{right, unknown, unsafe, wrong, failed, missing} {
+	for _, outcome := range []result{right, unknown, lacksCopy, unsafe, wrong, failed, missing} {
 		counts = append(counts, fmt.Sprint(t.results[outcome], " ", outcome))
 	}
 	return fmt.Sprintf("%s\nharmless commits blocked: %s unrelated to machines, %s related\n", strings.Join(counts, ", "), t.unrelated, t.related)
