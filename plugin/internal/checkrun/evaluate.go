@@ -37,6 +37,9 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 	if !c.approvals.inPreflight {
 		approvals.FindPreflights = sync.OnceValue(func() []evaluate.Preflight { return req.findPreflights(ctx, c.change) })
+		if req.Approves != nil {
+			approvals.FindPreflights() // approve asks after the run, when git no longer serves the files of the base.
+		}
 	}
 	options.Approvals = approvals
 	options.Acceptance = req.acceptance(ctx, c)
