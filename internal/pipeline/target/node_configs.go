@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/modulevars"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -33,10 +34,10 @@ func (e *Entry) changesPlace(lasting lastingFolders) bool {
 }
 
 // configuresExistingNodes is also true for a Policy or the like around another manager's objects. The gate then judges
-// those as new or removed.
+// those as new or removed. The same holds for a source of Terraform variables, which a running pool may read optionally.
 func configuresExistingNodes(o DeliveredObject) bool {
 	object := o.Object.Object
-	return kinds.ActsOnExistingNodes(object) || o.Unit.Kinds().EmbedsOther(object) && !kinds.MachineRelated(object)
+	return kinds.ActsOnExistingNodes(object) || modulevars.HasLabel(object) || o.Unit.Kinds().EmbedsOther(object) && !kinds.MachineRelated(object)
 }
 
 func lacksPlace(o DeliveredObject) bool { return o.Unit.FromCluster || o.Unit.Graph() == nil }

@@ -21,7 +21,7 @@ func TestLawRepeatedNameHidesNoHarm(t *testing.T) {
 		named   []string
 	}{
 		{"old copy", withOldCopy, []string{"flux-namespace-of-child-pruned", "advisory-hypershift-proxy-pod-a"}},
-		{"new copy", withNewCopy, []string{"controller-upgrade"}},
+		{"new copy", withNewCopy, []string{"controller-upgrade", "captf-variables-optional-added"}},
 		{"unit copy", withUnitCopy, []string{"nodepool-folder-a", "other-hub-secret-control"}},
 		{"archive", withArchive, []string{"policy-deletes-namespace-a", "cluster-secret-maker-a"}},
 		{"sibling", withSibling, []string{"other-hub-secret-control", "appset-cluster-secret"}},
