@@ -151,9 +151,12 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 		edits = append(edits, p.editedPaths(ref, "spec")...)
 	}
 	return slices.DeleteFunc(edits, func(path string) bool {
-		return strings.HasSuffix(path, ".version") || slices.Contains(compared.LimitPaths, path)
+		return strings.HasSuffix(path, ".version") || slices.Contains(compared.LimitPaths, path) || setByConversion.MatchString(path)
 	})
 }
+
+// setByConversion matches the fields of a reference that a cluster rewrites when it serves another API version.
+var setByConversion = regexp.MustCompile(`Ref\.(apiVersion|namespace)$`)
 
 func hasContent(v model.Value) bool {
 	return v.Text() != "" || len(v.Items()) > 0 || len(model.Keys(v)) > 0
