@@ -379,7 +379,7 @@ func TestChangeThatBreaksAUnitSaysSo(t *testing.T) {
 	// Without a controller, a missing file fails the gate, and does not end the run.
 	enterHistory(t, plainFleet)
 	mistyped.write(t)
-	gateBothWays(t, 1, "the change does not build")
+	gateBothWays(t, 1, "Verdict: does not build: Kustomize pools: ")
 }
 
 func TestApproveARepair(t *testing.T) {

@@ -40,7 +40,7 @@ var rewordings = []struct {
 	{regexp.MustCompile(`with --max-machines, or (with the setting maxMachines)`), "$1"},
 	{regexp.MustCompile(`pass the CRDs with --crds, or list their files in`), "list the files of the CRDs in"},
 	{regexp.MustCompile(`\badd --fetch-allow (\S+) or the setting fetchAllow`), "add $1 to the setting `fetchAllow`"},
-	{regexp.MustCompile(`\badd --fetch-allow (\S+) to the command, or first merge [^.]+`), "add $1 to the setting `fetchAllow`, in a pull request of its own"},
+	{regexp.MustCompile(`\badd --fetch-allow \S+ to the command, or (first merge )`), "$1"},
 	{regexp.MustCompile(` or pass --crds\b`), ""},
 	{regexp.MustCompile(`(takes effect after the merge\.) Until then, use --[a-z-]+\.`), "$1 If this change needs it, merge it first, in a pull request of its own."},
 
