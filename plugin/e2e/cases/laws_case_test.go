@@ -172,6 +172,9 @@ func (c lawCase) run(base, head revisionFiles, args ...string) commandResult {
 // The list is independent of the rules' declarations, so that a wrong declaration breaks a law.
 var finalRules = regexp.MustCompile(`^(config/|render/|rollout/(too-many|defined-twice|gate-weakened)|pin/max-minor-skew)`)
 
+// windowRule holds an approved change until its window opens. It predicts nothing, and ends by itself.
+const windowRule = "rollout/window-not-open"
+
 // gateAnswer is what check says about a pull request.
 type gateAnswer struct {
 	answer
@@ -188,6 +191,11 @@ type gateAnswer struct {
 }
 
 func (a gateAnswer) passes() bool { return a.Code == 0 }
+
+// onlyWaits reports whether the change is approved, and the report says that it passes when its window opens.
+func (a gateAnswer) onlyWaits() bool {
+	return slices.Equal(slices.Compact(slices.Clone(a.errors)), []string{windowRule}) && a.mentions("run the job again when the window opens")
+}
 
 func (a gateAnswer) isFinal() bool {
 	return a.Code > 1 || slices.ContainsFunc(a.errors, finalRules.MatchString)
@@ -235,7 +243,7 @@ func parseGateAnswer(t *testing.T, printed answer) gateAnswer {
 		switch {
 		case f.Rule == "rollout/not-allowed" || f.Rule == "rollout/not-known":
 			result.unapproved = append(result.unapproved, cmp.Or(f.Subject, f.Object.Kind+"/"+f.Object.Name))
-		case !finalRules.MatchString(f.Rule) && !slices.Contains(result.predictions, f.Rule):
+		case f.Rule != windowRule && !finalRules.MatchString(f.Rule) && !slices.Contains(result.predictions, f.Rule):
 			result.predictions = append(result.predictions, f.Rule)
 		}
 	}

@@ -100,6 +100,10 @@ func withNeighbour(trial contextTrial, pr pullRequest) (pullRequest, error) {
 	if !slices.ContainsFunc(pr.texts(), func(text string) bool { return strings.Contains(text, "apiVersion") }) {
 		return pr, errors.New("the change is blocked because the repository has no manifest, and a neighbour would add some")
 	}
+	// docs/limits/all.md says that a script's values can pass beside pools that are rendered.
+	if trial.original.mentions("and no pool was found in the repository") {
+		return pr, errors.New("the change is blocked because the repository has no pool, and a neighbour would add some")
+	}
 	prod, err := pr.movedInto("prod")
 	if err != nil {
 		return pr, err

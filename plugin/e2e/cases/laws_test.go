@@ -103,7 +103,7 @@ func TestLawMergedChangeCanBeReverted(t *testing.T) {
 
 func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 	blocked := c.check(base, head)
-	if len(blocked.errors) == 0 || blocked.isFinal() {
+	if len(blocked.errors) == 0 || blocked.isFinal() || blocked.onlyWaits() {
 		return
 	}
 	c.expect(blocked.mentions("rollout-pin approve"), "%s: the report of %s does not offer approve", trial, blocked.errors)
@@ -115,7 +115,7 @@ func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
 		c.expect(isAnnounced || len(blocked.predictions) > 0, "%s: only the approval reveals the limit", trial)
 		return
 	}
-	c.expect(len(approved.errors) == 0 && !approved.isFinal(), "%s: locked out by %s %s", trial, approved.errors, approved.Stderr)
+	c.expect(len(approved.errors) == 0 && !approved.isFinal() || approved.onlyWaits(), "%s: locked out by %s %s", trial, approved.errors, approved.Stderr)
 
 	if len(blocked.predictions) > 0 {
 		c.expect(!c.check(base, c.approve(base, head)).passes(), "%s: approve accepts %s without its name", trial, blocked.predictions)
