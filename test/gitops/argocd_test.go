@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/test/gitops/internal/poolcontroller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/test/gitops/internal/poolcontroller"
 )
 
 // The ports are fixed, because the test has a network namespace to itself.
