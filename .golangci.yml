@@ -50,7 +50,7 @@ linters:
   exclusions:
     rules:
       # Manifests of v1beta1 have to be read for as long as people have them.
-      - path: checks/rollout/engine/
+      - path: checks/rollout/engine/|test/controllers/
         text: SA1019.*v1beta1
 issues:
   # Tests and the other modules are linted from this revision on. hack/lint.sh also

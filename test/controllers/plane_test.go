@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
-	"k8s.io/component-base/featuregate"
 	bootstrapv1beta1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta1"
 	bootstrapv1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta2"
 	controlplanev1beta1 "sigs.k8s.io/cluster-api/api/controlplane/kubeadm/v1beta1"
@@ -81,7 +80,7 @@ func startPlane(t *testing.T, options planeOptions) *plane {
 	t.Helper()
 	assets := realtest.Kube(t)
 	log.SetLogger(logr.Discard())
-	require.NoError(t, feature.MutableGates.(featuregate.MutableFeatureGate).Set("ClusterTopology=true"))
+	require.NoError(t, feature.MutableGates.Set("ClusterTopology=true"))
 	env := &envtest.Environment{BinaryAssetsDirectory: assets, ControlPlaneStartTimeout: 5 * time.Minute, ControlPlaneStopTimeout: 5 * time.Minute}
 	env.CRDInstallOptions.MaxTime = 5 * time.Minute
 	module := moduleDir(t)

@@ -51,7 +51,7 @@ func (s *Scanner) plainContinuation(end, parentColumn int) (next continuation, o
 
 // scanWrappedPlain reads an unquoted scalar whose first line is start to end, and returns the offset after it.
 func (s *Scanner) scanWrappedPlain(start, end, parentColumn int) (int, bool) {
-	value := append(s.wrappedText[:0], s.data[start:end]...)
+	value := append(s.wrappedText[:0], s.data[start:end]...) //nolint:gocritic // addWrapped stores the buffer again.
 	for {
 		next, ok := s.plainContinuation(end, parentColumn)
 		if !ok {

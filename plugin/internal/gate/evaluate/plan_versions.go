@@ -37,8 +37,13 @@ func compareVersions(before, after writtenVersion) poolplan.VersionChange {
 
 // versionPaths are the fields in which pools, control planes and Clusters ask for a version.
 var versionPaths = [][]string{
-	{"spec", "template", "spec", "version"}, {"spec", "version"}, {"spec", "topology", "version"}, {"spec", "kubernetesVersion"},
-	{"spec", "controlPlaneVersion"}, {"spec", "distributionVersion"}, {"spec", "agentConfig", "version"},
+	{"spec", "template", "spec", "version"},
+	{"spec", "version"},
+	{"spec", "topology", "version"},
+	{"spec", "kubernetesVersion"},
+	{"spec", "controlPlaneVersion"},
+	{"spec", "distributionVersion"},
+	{"spec", "agentConfig", "version"},
 }
 
 // writtenVersionOf reads the version of an object, which may be nil.
