@@ -97,11 +97,11 @@ func (p *Plan) YAML() ([]byte, *manifest.Error) {
 	if p.Err != nil {
 		return nil, p.Err
 	}
-	text, err := p.runKustomize(newSandbox(p, fullInput))
+	output, err := p.runKustomize(newSandbox(p, fullInput))
 	if err != nil {
 		return nil, p.explainError(err)
 	}
-	return text, nil
+	return output.text(), nil
 }
 
 const resourcesPerBatch = 50

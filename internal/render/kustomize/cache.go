@@ -21,8 +21,8 @@ type Cache struct {
 }
 
 type cachedRun struct {
-	text []byte
-	err  error
+	output printed
+	err    error
 	// followedLink is true if the result depends on the target of a symbolic link, which the key does not cover.
 	followedLink bool
 }
@@ -44,8 +44,8 @@ func (c *Cache) run(p *Plan, mode inputMode) (*manifest.File, error) {
 	result := c.runs.Get(key, func() cachedRun {
 		isOwnRun = true
 		files := newSandbox(p, mode)
-		text, err := p.runKustomize(files)
-		return cachedRun{text: text, err: err, followedLink: files.hasFollowedLink()}
+		output, err := p.runKustomize(files)
+		return cachedRun{output: output, err: err, followedLink: files.hasFollowedLink()}
 	})
 	switch {
 	case result.followedLink && !isOwnRun:
@@ -53,7 +53,7 @@ func (c *Cache) run(p *Plan, mode inputMode) (*manifest.File, error) {
 	case result.err != nil:
 		return nil, result.err
 	}
-	return c.outputs.Get(outputKey{key, p.store}, func() *manifest.File { return p.parseOutput(result.text) }), nil
+	return c.outputs.Get(outputKey{key, p.store}, func() *manifest.File { return p.parseOutput(result.output) }), nil
 }
 
 // visibleInputs identifies all that the sandbox shows to kustomize. It is equal only for plans with the same output.

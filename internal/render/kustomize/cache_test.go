@@ -1,6 +1,8 @@
 package kustomize_test
 
 import (
+	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -82,4 +84,32 @@ resources: [a.yaml]
 		require.Nil(t, err)
 		assert.Equal(t, []string{kind}, lists.Map(got.Objects, func(o *model.Object) string { return o.Kind }))
 	}
+}
+
+func TestTheCacheDoesNotCopyABaseForEachOverlay(t *testing.T) {
+	const overlays, baseBytes = 40, 500_000
+	files := "-- base/kustomization.yaml --\nresources: [large.yaml]\n-- base/large.yaml --\n" +
+		"{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: " + strings.Repeat("x", baseBytes) + "}}\n"
+	for i := range overlays {
+		files += fmt.Sprintf("-- site%d/kustomization.yaml --\nresources: [../base]\nconfigMapGenerator: [{name: site%d}]\n", i, i)
+	}
+	tree, store, cache := pipelinetest.Tree(files), pipelinetest.Store(), new(kustomize.Cache)
+	heapAfterBuilding := func(from, to int) int64 {
+		for i := from; i < to; i++ {
+			plan := kustomize.Load(tree, store, fmt.Sprint("site", i), model.Value{})
+			plan.Cache = cache
+			_, err := plan.Build(nil)
+			require.Nil(t, err)
+		}
+		runtime.GC()
+		var memory runtime.MemStats
+		runtime.ReadMemStats(&memory)
+		return int64(memory.HeapAlloc)
+	}
+
+	first := heapAfterBuilding(0, 1)
+	all := heapAfterBuilding(1, overlays)
+
+	runtime.KeepAlive(cache)
+	assert.Less(t, all-first, int64(overlays*baseBytes*3/2), "the parsed output has one copy, and the cache must not add another")
 }

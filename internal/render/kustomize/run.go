@@ -45,19 +45,19 @@ const (
 )
 
 func (p *Plan) runAndParse(mode inputMode) (*manifest.File, error) {
-	text, err := p.runKustomize(newSandbox(p, mode))
+	output, err := p.runKustomize(newSandbox(p, mode))
 	if err != nil {
 		return nil, err
 	}
-	return p.parseOutput(text), nil
+	return p.parseOutput(output), nil
 }
 
-func (p *Plan) parseOutput(text []byte) *manifest.File {
-	return p.store.Parse(path.Dir(p.root.file), text, manifest.WithoutPositions)
+func (p *Plan) parseOutput(output printed) *manifest.File {
+	return p.store.Parse(path.Dir(p.root.file), output.text(), manifest.WithoutPositions)
 }
 
 // runKustomize runs kustomize in this process, on a file system that has only the plan's inputs.
-func (p *Plan) runKustomize(files *sandbox) (text []byte, err error) {
+func (p *Plan) runKustomize(files *sandbox) (output printed, err error) {
 	replacesSchema := p.usesAnyField("openapi")
 	if replacesSchema || p.usesAnyField(deprecatedFields...) {
 		globals.Lock()
@@ -87,7 +87,7 @@ func (p *Plan) runKustomize(files *sandbox) (text []byte, err error) {
 	if files.mode == trimmedInput {
 		return p.Cache.serialize(built)
 	}
-	return built.AsYaml()
+	return printAsYAML(built)
 }
 
 // globals guards kustomize's process-wide state: its OpenAPI schema, and os.Stderr, to

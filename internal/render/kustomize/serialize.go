@@ -20,32 +20,46 @@ import (
 // For a ConfigMap with a dashboard or a picture, that takes longer than the build. This file takes the same
 // steps, but only once for equal objects, and omits the last if nothing depends on it.
 
+// printed is the output of a build, in pieces. Builds share the pieces of equal objects, so that a cache does not hold a
+// large base once for each of its overlays.
+type printed [][]byte
+
+func (pieces printed) text() []byte { return bytes.Join(pieces, nil) }
+
+var lineBreak, documentSeparator = []byte("\n"), []byte("---\n")
+
+// printAsYAML returns what `kustomize build` prints.
+func printAsYAML(built resmap.ResMap) (printed, error) {
+	text, err := built.AsYaml()
+	return printed{text}, err
+}
+
 // serialize returns the objects as lines of JSON. If there are variables such as ${REPLICAS}, it returns what
 // AsYaml does: JSON would quote them, and so turn the substituted number into a string.
-func (c *Cache) serialize(built resmap.ResMap) ([]byte, error) {
+func (c *Cache) serialize(built resmap.ResMap) (printed, error) {
 	documents := lists.Map(built.Resources(), c.documentOf)
 	if slices.ContainsFunc(documents, func(d *document) bool { return d.err != nil }) {
-		return built.AsYaml() // This fails too, in kustomize's own words.
+		return printAsYAML(built) // This fails too, in kustomize's own words.
 	}
 
-	var text []byte
+	var pieces printed
 	if !slices.ContainsFunc(documents, func(d *document) bool { return d.hasVariables }) {
 		for _, d := range documents {
-			text = append(append(text, d.json...), '\n')
+			pieces = append(pieces, d.json, lineBreak)
 		}
-		return text, nil
+		return pieces, nil
 	}
 	for i, d := range documents {
 		asYAML, err := d.yaml()
 		if err != nil {
-			return built.AsYaml()
+			return printAsYAML(built)
 		}
 		if i > 0 {
-			text = append(text, "---\n"...)
+			pieces = append(pieces, documentSeparator)
 		}
-		text = append(text, asYAML...)
+		pieces = append(pieces, asYAML)
 	}
-	return text, nil
+	return pieces, nil
 }
 
 // document is one object as kustomize serializes it.
