@@ -36,7 +36,7 @@ func TestJSONOrYAML(t *testing.T) {
 	for text, want := range map[string]string{
 		"{\n\"a\": 1,\n\"b\": [1,\n": "standard input:4:1: not valid JSON: it ends too early",
 		"{a: b,\nc: [d}\n":           "standard input:2: not valid YAML: missing ',' or ']'",
-		"{}\n{\"a\": [hunter2}\n":    "standard input:2:8: not valid JSON: an unexpected character",
+		"{}\n{\"a\": [hunter2}\n":    "standard input:2:8: not valid JSON: an unexpected character; check the commas, quotes and brackets up to there",
 	} {
 		_, err := Load(context.Background(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text)})
 		require.ErrorContains(t, err, want, text)

@@ -121,7 +121,7 @@ func (r *Reader) errorAt(offset int, problem error) error {
 
 var (
 	errEndsTooEarly        = errors.New("not valid JSON: it ends too early")
-	errUnexpectedCharacter = errors.New("not valid JSON: an unexpected character")
+	errUnexpectedCharacter = errors.New("not valid JSON: an unexpected character; check the commas, quotes and brackets up to there")
 )
 
 // syntaxError replaces an error of the decoder, whose message quotes the input and so may show a secret.
