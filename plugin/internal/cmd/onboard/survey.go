@@ -142,7 +142,7 @@ func (s Survey) isEmpty() bool {
 }
 
 func (s Survey) templatesNote() string {
-	return "These are templates of clusterctl: " + lists.JoinAtMost(lists.SortedUnique(s.clusterctlTemplates), maxFiles) + ". An edit of such a template fails the gate. " +
+	return "These are templates of clusterctl: " + lists.JoinAtMost(lists.SortedUnique(s.clusterctlTemplates), maxFiles) + ". An edit of such a template may fail the gate. " +
 		"If you use the templates only to create new clusters, leave them out with --ignore. Otherwise give the values of their variables with --set."
 }
 
