@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 // history creates the clones. v1.9.1 is on a release branch, as in most providers.
@@ -104,6 +106,7 @@ func TestReadsOurCitations(t *testing.T) {
 			t.Errorf("incomplete citation: %+v", cited)
 		}
 	}
+	worktree.Track(t, "internal/model")
 	citing, err := exec.Command("git", "-C", "../..", "grep", "-lE", "^  reviewed:", "--", "internal/model/*.yaml").Output()
 	if err != nil {
 		t.Fatal(err)

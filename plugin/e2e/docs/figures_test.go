@@ -58,7 +58,7 @@ func builtVersion(t *testing.T, folder, module string) string {
 	t.Helper()
 	goMod := fixture.Read(t, filepath.Join(top, folder, "go.mod"))
 	match := regexp.MustCompile(regexp.QuoteMeta(module) + ` (v\S+)`).FindStringSubmatch(goMod)
-	require.NotNil(t, match, "hack/%s/go.mod does not require %s", folder, module)
+	require.NotNil(t, match, "%s/go.mod does not require %s", folder, module)
 	return match[1]
 }
 
