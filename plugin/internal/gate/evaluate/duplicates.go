@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -82,15 +83,16 @@ func findingStatement(f model.Finding) statement {
 	return statement{about: f.Object.Reference(), printed: [6]string{f.Rule, string(f.Severity), f.Subject, f.Message}}
 }
 
-// withoutDuplicates drops the items of own that repeat a statement of others about a shared object.
+// withoutDuplicates drops the items of own that repeat a statement of others about a shared object. It returns
+// a copy, because the plan still reads each scope's own verdicts.
 func withoutDuplicates[T any](own, others []T, statementOf func(T) statement, isShared func(model.Reference) bool) []T {
 	inOther := map[statement]bool{}
 	for _, item := range others {
 		inOther[statementOf(item)] = true
 	}
-	return slices.DeleteFunc(own, func(item T) bool {
+	return lists.Filter(own, func(item T) bool {
 		s := statementOf(item)
-		return inOther[s] && isShared(s.about)
+		return !inOther[s] || !isShared(s.about)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 )
 
 func TestAPoolInTwoTargets(t *testing.T) {
@@ -61,6 +62,35 @@ func TestAPoolInAnEnvironmentAndOutsideOfAll(t *testing.T) {
 			result, err := evaluate.Run(revisions(t, replacing(c.units+pools, "image-1", "image-2")), gateOptions())
 			require.NoError(t, err)
 			assert.Len(t, result.Rollouts, c.listed, outline(result))
+		})
+	}
+}
+
+func TestATopologyInTwoTargetsHasOnePlan(t *testing.T) {
+	cluster := file("pools/all.yaml", topologyCluster)
+	for _, c := range []struct{ name, units string }{
+		{
+			name: "the Cluster manages itself",
+			units: file("flux/sync.yaml", gitRepository+kustomization("pools", "pools", "")+
+				kustomization("pivot", "pools", "kubeConfig: {secretRef: {name: blog-kubeconfig}}")),
+		},
+		{
+			name: "a unit outside of the environments applies it too",
+			units: file("clusters/east/flux-system/sync.yaml", gitRepository+kustomization("flux-system", "clusters/east", "")) +
+				file("clusters/east/pools.yaml", kustomization("pools", "pools", "")) +
+				file("clusters/west/flux-system/sync.yaml", gitRepository+kustomization("flux-system", "clusters/west", "")) +
+				file("sync.yaml", gitRepository+kustomization("spare", "pools", "")),
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			result, err := evaluate.Run(revisions(t, replacing(c.units+cluster, "v1.33.4", "v1.34.1")), gateOptions())
+			require.NoError(t, err)
+			assert.Len(t, result.Clusters, 1)
+			require.Len(t, result.Plan, 2, "the control plane and the pool")
+			for _, row := range result.Plan {
+				assert.Equal(t, poolplan.VersionChange{From: "v1.33.4", To: "v1.34.1", Changes: true}, row.Version)
+			}
 		})
 	}
 }
