@@ -34,7 +34,7 @@ const (
 	unknown result = "unknown"
 	// lacksCopy is blocked only for a download that the CI job would make. Nobody knows the job's answer.
 	lacksCopy result = "no-copy"
-	// unsafe passes, although it rolls, shrinks a pool in a risky way, is refused or breaks a build.
+	// unsafe passes, although it rolls, shrinks a pool in a risky way, is refused or does not build.
 	unsafe result = "unsafe"
 	// wrong is any other mismatch, such as a false rollout.
 	wrong result = "wrong"
