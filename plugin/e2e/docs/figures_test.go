@@ -16,14 +16,22 @@ import (
 func TestFiguresOfReadmeMatchAccuracy(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	page := fixture.Read(t, filepath.Join(top, "docs", "accuracy.md"))
-	count := func(row string) int { return firstInteger(t, tableCells(t, page, row)[0]) }
-	share := func(row string) string { return tableCells(t, page, row)[2] }
+	const count, blocked, lacksCopy = 0, 2, 3
+	sum := func(column int, rows ...string) (total int) {
+		for _, row := range rows {
+			total += firstInteger(t, tableCells(t, page, row)[column])
+		}
+		return total
+	}
+	harmful := []string{"Commits that replace or delete machines", "Commits that the cluster would refuse, or that do not build"}
+	harmless := []string{"Harmless commits that are unrelated to machines", "Harmless commits that are related to machines"}
 
-	harmful := count("Commits that replace or delete machines") + count("Commits that the cluster would refuse, or that break a build")
-	harmless := count("Harmless commits that are unrelated to machines") + count("Harmless commits that are related to machines")
-	assertSaysf(t, readme, "| %d that replace or delete machines, would be refused or break a build | all |", harmful)
-	assertSaysf(t, readme, "| %d harmless ones, after set-up | %s |", harmless, share("With the settings and charts"))
-	assertSaysf(t, readme, "| The same, without set-up or downloads | %s |", share("Without any set-up"))
+	judged := sum(count, harmless...) - sum(lacksCopy, harmless...)
+	share := fmt.Sprintf("**%.0f %%**", 100*float64(sum(blocked, harmless...))/float64(judged))
+	require.Equal(t, share, tableCells(t, page, "The generated job")[2])
+	assertSaysf(t, readme, "| %d that replace or delete machines, would be refused or do not build | all |", sum(count, harmful...))
+	assertSaysf(t, readme, "| %d harmless ones | %s |", judged, share)
+	assertSaysf(t, readme, "leaves out %d harmless commits", sum(lacksCopy, harmless...))
 }
 
 func TestFiguresOfReadmeMatchPerformance(t *testing.T) {
