@@ -1,12 +1,14 @@
 package parity
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -53,6 +55,23 @@ func withProofOfAbsence(held, others []*object, hasSpare func(kind string) bool)
 		}
 	}
 	return held
+}
+
+// withTrustBundles adds the ConfigMaps that HostedClusters trust to a dump that was saved without any ConfigMap.
+// Such a dump says nothing about them, but a cluster that lacks one stops every reconcile.
+func withTrustBundles(held []*object) []*object {
+	if slices.ContainsFunc(held, func(o *object) bool { return o.GetKind() == "ConfigMap" }) {
+		return held
+	}
+	bundles := map[types.NamespacedName]*object{}
+	for _, o := range held {
+		if name := text(o, "spec", "additionalTrustBundle", "name"); o.GetKind() == "HostedCluster" && name != "" {
+			bundle := newObject(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, o.GetNamespace(), name)
+			bundle.Object["data"] = map[string]any{"ca-bundle.crt": "a certificate"}
+			bundles[types.NamespacedName{Namespace: o.GetNamespace(), Name: name}] = bundle
+		}
+	}
+	return slices.AppendSeq(slices.Clone(held), maps.Values(bundles))
 }
 
 // holdsCredentials reports whether explain-no-secrets.yaml omits a kind on purpose.

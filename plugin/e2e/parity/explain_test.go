@@ -51,7 +51,7 @@ type poolID struct{ Kind, Namespace, Name string }
 func compareExplain(t *testing.T, server apiServer, tr trial) {
 	// wait has no flag for the time, so the dump moves to the present.
 	now := time.Now().Truncate(time.Second)
-	held := asExplainReadsThem(shifted(t, tr.held, now.Sub(tr.savedAt)))
+	held := withTrustBundles(asExplainReadsThem(shifted(t, tr.held, now.Sub(tr.savedAt))))
 	hasNodePools := slices.ContainsFunc(held, func(o *object) bool { return o.GetKind() == "NodePool" })
 	held = withProofOfAbsence(held, nil, func(kind string) bool {
 		if kind == "Cluster" || kind == "HostedCluster" {
