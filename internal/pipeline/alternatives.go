@@ -117,8 +117,8 @@ func (p *partition) addsNothingTo(visible, hidden *apply.Outcome, key target.Key
 	switch {
 	case visible == nil, hidden.Role == target.ReferenceTarget && hidden.Whole() == visible:
 		return false
-	case mayBeDeleted(visible):
-		return mayBeDeleted(hidden)
+	case visible.MayBeDeleted():
+		return hidden.MayBeDeleted()
 	case isMerged(visible), p.keys.scopeOf(hidden.Target) == key, hidden.Whole() == visible:
 		return false
 	}

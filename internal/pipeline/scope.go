@@ -97,12 +97,8 @@ func (s *Scope) Used(o *model.Object) bool {
 
 // Deleted lists the objects of the base that are, or may be, deleted.
 func (s *Scope) Deleted() []*model.Object {
-	deleted := lists.Filter(s.orderedOutcomes, mayBeDeleted)
+	deleted := lists.Filter(s.orderedOutcomes, (*apply.Outcome).MayBeDeleted)
 	return lists.FlatMap(deleted, func(o *apply.Outcome) []*model.Object { return o.Old })
-}
-
-func mayBeDeleted(o *apply.Outcome) bool {
-	return o.Action == apply.MayDelete || o.Action == apply.Delete || o.Action == apply.Recreate
 }
 
 // AsRendered returns an object as Helm or kustomize renders it, before any field takes its live value.

@@ -54,7 +54,7 @@ func (s *Scope) buildSnapshots(outcomes []*apply.Outcome) {
 }
 
 // isRemoved reports whether an object is no longer delivered, and is or may be deleted.
-func isRemoved(o *apply.Outcome) bool { return len(o.Desired) == 0 && mayBeDeleted(o) }
+func isRemoved(o *apply.Outcome) bool { return len(o.Desired) == 0 && o.MayBeDeleted() }
 
 // belongsInBase reports whether the rules need the old manifest of an object.
 func belongsInBase(o *apply.Outcome) bool {

@@ -15,7 +15,7 @@ type PossibleSource struct {
 	DefaultKey string
 	// Selection covers whatever else may decide which clusters get the source, such as a generator's values.
 	Selection string
-	// Digest changes with the key, the selection and every input. None of these is stored.
+	// Digest changes with the key, the selection and every input. It is not stored, nor are the fields above.
 	Digest string
 	// Clusters is DefaultKey without the fields of a generator that select no cluster. Approvals store it.
 	Clusters string

@@ -27,7 +27,7 @@ func ActionsOf(r rollout.Rollout) []model.Action {
 // DescribePool returns the PoolChange for a finding about these actions on a pool.
 func DescribePool(r rollout.Rollout, actions ...model.Action) model.PoolChange {
 	change := model.PoolChange{Actions: actions, Kind: r.Kind, IsControlPlane: r.IsControlPlane()}
-	if isInTopology(r) {
+	if r.IsInTopology() {
 		change.Entry = r.Subject()
 	} else {
 		change.Name, change.Cluster = r.Name, poolCluster(r.Kind, r.Namespace, r.Cluster)

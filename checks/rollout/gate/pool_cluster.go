@@ -32,7 +32,7 @@ func (in *Input) poolBefore(r rollout.Rollout) poolBefore {
 	}
 	definition := model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 	switch {
-	case isInTopology(r):
+	case r.IsInTopology():
 		definition = clusterReference(r.Kind, r.Namespace, r.Cluster)
 	case r.Kind == model.NodePoolKind.Kind:
 		definition.GroupKind = model.NodePoolKind
@@ -62,7 +62,7 @@ func (in *Input) clusterOf(r rollout.Rollout, before poolBefore) model.PoolClust
 	switch {
 	case before.manifest == nil:
 		return model.PoolCluster{}
-	case isInTopology(r):
+	case r.IsInTopology():
 		return model.PoolCluster{IsUncertain: usesDefault(before.manifest, before.manifest.Get("metadata", "name"))}
 	case in.poolsOfSeveralClusters(before.state)[before.manifest.Reference()]:
 		return uncertainCluster(r.Kind, r.Namespace)

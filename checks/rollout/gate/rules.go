@@ -41,14 +41,11 @@ func poolName(r rollout.Rollout) string {
 		return wording.Object(r.Kind, r.Namespace, r.Owner())
 	case r.Kind == "Namespace":
 		return wording.Object(r.Kind, "", r.Name)
-	case isInTopology(r):
+	case r.IsInTopology():
 		return wording.TopologyPool(r.Subject(), r.Namespace, r.Cluster)
 	}
 	return wording.Object(r.Kind, r.Namespace, r.Name)
 }
-
-// isInTopology reports whether the topology of a Cluster generates a pool, which then has no Group.
-func isInTopology(r rollout.Rollout) bool { return r.Group == "" && r.Kind != "NodePool" }
 
 // outcomeSuffix is the text that follows the pool's name, such as " rolls 3 machines".
 func outcomeSuffix(r rollout.Rollout) string {

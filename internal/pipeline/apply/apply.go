@@ -110,6 +110,10 @@ func (o *Outcome) Changes() bool {
 	return o.Action != Unchanged && o.Action != Absent
 }
 
+// MayBeDeleted reports whether the sync possibly or certainly deletes the object, even to create it again.
+// The outcome may be nil.
+func (o *Outcome) MayBeDeleted() bool { return o != nil && o.Action.mayDelete() }
+
 // Whole returns the outcome of all definitions of the name in the target. The outcome may be nil.
 func (o *Outcome) Whole() *Outcome {
 	if o == nil || o.Of == nil {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
@@ -72,7 +71,7 @@ func isAboutDeletedObject(f model.Finding, change *pipeline.Change) bool {
 	}
 	return slices.ContainsFunc(change.Scopes, func(scope *pipeline.Scope) bool {
 		o := scope.Outcome(f.Object.Reference())
-		return o != nil && o.Action >= apply.MayDelete && len(o.RenderedInHead) == 0
+		return o.MayBeDeleted() && len(o.RenderedInHead) == 0
 	})
 }
 

@@ -3,7 +3,6 @@ package checkrun
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -37,7 +36,7 @@ func gapNotes(gaps []evaluate.Gap, change *pipeline.Change) []model.NotEvaluated
 func inputsOfPruningUnits(change *pipeline.Change) map[string]bool {
 	files, seen := map[string]bool{}, map[*target.Unit]bool{}
 	for _, o := range lists.FlatMap(change.Scopes, (*pipeline.Scope).Outcomes) {
-		if o.Action < apply.MayDelete || len(o.RenderedInBase) == 0 || seen[o.RenderedInBase[0].Unit] {
+		if !o.MayBeDeleted() || len(o.RenderedInBase) == 0 || seen[o.RenderedInBase[0].Unit] {
 			continue
 		}
 		unit := o.RenderedInBase[0].Unit

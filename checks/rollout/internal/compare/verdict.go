@@ -170,6 +170,10 @@ func (r Rollout) HasMembersIn(definition *model.Object) bool {
 // IsCluster reports whether the verdict is about the deletion of a Cluster or HostedCluster.
 func (r Rollout) IsCluster() bool { return r.Kind == "Cluster" || r.Kind == "HostedCluster" }
 
+// IsInTopology reports whether the pool is written as an entry of a Cluster's spec.topology. Its verdict then
+// has no API group, and Pool is the entry's name. That of a NodePool has no group either.
+func (r Rollout) IsInTopology() bool { return r.Group == "" && r.Kind != model.NodePoolKind.Kind }
+
 // TopologyEntry is the part of a Cluster's topology that the verdict is about.
 func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	topology := cluster.Get("spec", "topology")

@@ -1,11 +1,8 @@
 package drain
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
 // managementObjects finds the objects of one management cluster, before and after the change.
@@ -43,6 +40,5 @@ func (s managementObjects) listBefore(kind model.GroupKind, namespace string) []
 
 // mayDelete reports whether the sync deletes an object, or may.
 func (s managementObjects) mayDelete(ref model.Reference) bool {
-	outcome := s.Outcome(ref)
-	return outcome != nil && slices.Contains([]apply.Action{apply.MayDelete, apply.Delete, apply.Recreate}, outcome.Action)
+	return s.Outcome(ref).MayBeDeleted()
 }

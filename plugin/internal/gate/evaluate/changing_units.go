@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // The approval of a Kustomization or HelmRelease (a unit) covers a pool only if nothing else changes that
@@ -24,7 +23,7 @@ func unitsCausingChanges(change *pipeline.Change, mgmtFolder string, ref model.R
 		}
 
 		for _, container := range scope.Outcomes() {
-			if syncplan.MayDelete(container) && isContainerOf(container, ref) {
+			if container.MayBeDeleted() && isContainerOf(container, ref) {
 				units = append(units, unitsInBase(container)...)
 			}
 		}

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -84,7 +83,7 @@ func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
 // verdicts count as deleting the machines of its pools.
 func deletionDeletesMachines(mgmt management.Cluster, ref model.Reference) bool {
 	o := mgmt.Scope.Outcome(ref)
-	if !syncplan.MayDelete(o) {
+	if !o.MayBeDeleted() {
 		return false
 	}
 	return slices.Contains([]kinds.Role{kinds.Cluster, kinds.InfrastructureCluster, kinds.InfrastructurePool}, kinds.RoleOfPart(ref.GroupKind))

@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // Changing a CRD or a Crossplane CompositeResourceDefinition can affect pools that are made from its instances:
@@ -62,7 +61,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 	if kinds.IsMachineAPIGroup(manifest.DefinedGroup(d.oldManifest())) {
 		return nil
 	}
-	if syncplan.MayDelete(d.outcome) {
+	if d.outcome.MayBeDeleted() {
 		return d.deletionHazard()
 	}
 	return d.defaultsHazard()

@@ -122,14 +122,14 @@ type deletedObjects struct {
 
 func (s mgmtVerdicts) deletedObjects() deletedObjects {
 	return deletedObjects{scope: s.scope, pools: lists.Set(lists.FilterMap(s.Pools(), func(p verdict.Pool) (model.Reference, bool) {
-		return verdict.DefinitionOf(p.Rollout), isRemoved(p.Rollout) && !isInTopology(p.Rollout)
+		return verdict.DefinitionOf(p.Rollout), isRemoved(p.Rollout) && !isWrittenInCluster(p.Rollout)
 	}))}
 }
 
 // unlessDeleted leaves out the cause of a deletion. That names the Kustomization which prunes the object, and so
 // differs between two scopes that delete the same one.
 func (d deletedObjects) unlessDeleted(ref model.Reference, cause string) string {
-	if outcome := d.scope.Outcome(ref); d.pools[ref] || outcome != nil && syncplan.MayDelete(outcome) {
+	if d.pools[ref] || d.scope.Outcome(ref).MayBeDeleted() {
 		return ""
 	}
 	return cause

@@ -54,7 +54,7 @@ func newHoldReader(mgmt management.Cluster, clusters []upgrade.Judged, now time.
 
 func (h *holdReader) of(r *rollout.Rollout) poolHolds {
 	var holds poolHolds
-	if isInTopology(r) {
+	if isWrittenInCluster(r) {
 		holds = h.inTopology(r)
 	} else {
 		holds = h.ofOwnObject(r)

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // The Terraform provider applies a module as soon as a ConfigMap or Secret in its variablesFrom changes. The verdict of
@@ -39,7 +38,7 @@ func findVariableReaders(mgmt management.Cluster) variableReaders {
 		if !isClass && !provider.AppliesVariables(old.Kind) {
 			continue
 		}
-		if o := mgmt.Scope.Outcome(old.Reference()); o != nil && len(o.Desired) == 0 && syncplan.MayDelete(o) {
+		if o := mgmt.Scope.Outcome(old.Reference()); o != nil && len(o.Desired) == 0 && o.MayBeDeleted() {
 			continue // The gate judges that deletion.
 		}
 		latest := mgmt.Latest(old.Reference())

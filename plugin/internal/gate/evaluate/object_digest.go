@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // digest identifies the state that an approval is for. It depends on the manifest alone, so that CI and
@@ -55,7 +54,7 @@ func (r objectReporter) digestOfFirstDefinition(mgmt management.Cluster, c *obje
 // of further edited manifests, or the folders that lose theirs.
 func (r objectReporter) otherDefinitions(c *objectChange) []string {
 	o := c.outcome.Whole()
-	if o == nil || c.action == deleted && syncplan.MayDelete(o) {
+	if o == nil || c.action == deleted && o.MayBeDeleted() {
 		return nil
 	}
 	contents := lists.Distinct(lists.Map(editedDefinitions(o), func(rendered target.DeliveredObject) string {
@@ -65,7 +64,7 @@ func (r objectReporter) otherDefinitions(c *objectChange) []string {
 		return contents[min(1, len(contents)):]
 	}
 	return append(contents, lists.FilterMap(o.Definitions(), func(d *apply.Outcome) (string, bool) {
-		if !syncplan.MayDelete(d) || d.Role == target.SpareCopy || len(d.RenderedInBase) == 0 {
+		if !d.MayBeDeleted() || d.Role == target.SpareCopy || len(d.RenderedInBase) == 0 {
 			return "", false
 		}
 		return d.RenderedInBase[0].Unit.ManagementClusterPath, true

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // objectExaminer finds the facts about changed objects. It knows all management clusters, because a class
@@ -40,7 +39,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	c.excluded = !mgmt.Selects(c.object())
 	c.coverage, c.harmIfApplied = f.reviews[c.outcome].coverage, f.reviews[c.outcome].describeHarm(c.outcome, mgmt.Change.Units.Entries)
 	// A verdict does not vouch for another definition, unless both are deleted.
-	if !c.isFurther || c.action == deleted && syncplan.MayDelete(mgmt.Scope.Outcome(key.Reference)) {
+	if !c.isFurther || c.action == deleted && mgmt.Scope.Outcome(key.Reference).MayBeDeleted() {
 		c.coverage = max(c.coverage, f.coverage[key])
 	}
 	if !c.isFurther {
@@ -65,7 +64,7 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		adoptionHazard(mgmt, c),
 		embeddedReleaseHazard(mgmt, c),
 		prunedCRDHazard(mgmt, c),
-		f.relations.nodePolicies().placementHazard(c),
+		placementHazard(c, f.relations.nodePolicies),
 		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
 	)
 	if c.hazard == "" {

@@ -148,7 +148,7 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	}
 	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
-	if syncplan.MayDelete(o) && !reinstalls {
+	if o.MayBeDeleted() && !reinstalls {
 		return &objectChange{action: deleted, old: old}
 	}
 	if changed == nil {

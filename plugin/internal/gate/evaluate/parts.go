@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // A part is a template, infrastructure or control plane object that a pool or Cluster refers to.
@@ -48,7 +47,7 @@ func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 
-	mayBeDeleted := func(ref model.Reference) bool { return syncplan.MayDelete(mgmt.Scope.Outcome(ref)) }
+	mayBeDeleted := func(ref model.Reference) bool { return mgmt.Scope.Outcome(ref).MayBeDeleted() }
 	remainingReferrers := slices.DeleteFunc(kinds.ObjectsWithParts(mgmt.Desired), func(o *model.Object) bool { return mayBeDeleted(o.Reference()) })
 	neededParts := kinds.NewRequired(remainingReferrers)
 	for _, part := range neededParts.DefinedBy(crd.Reference) {

@@ -171,7 +171,7 @@ func strategyAfter(r *rollout.Rollout, definition *model.Object, holds poolHolds
 	switch {
 	case r.Kind != model.MachineDeploymentKind.Kind:
 		return r.How
-	case !isInTopology(r) && definition != nil && poolspec.OwnStrategy(definition).OnDelete():
+	case !isWrittenInCluster(r) && definition != nil && poolspec.OwnStrategy(definition).OnDelete():
 		return rollout.OnDelete
 	case holds.progress == nil:
 		return r.How
@@ -194,7 +194,8 @@ func (p *planner) factsOfDeletedCluster(r *rollout.Rollout) poolplan.Facts {
 	return facts
 }
 
-func isInTopology(r *rollout.Rollout) bool {
+// isWrittenInCluster is true for an entry of a topology, and for the verdict about a Cluster itself.
+func isWrittenInCluster(r *rollout.Rollout) bool {
 	return verdict.DefinitionOf(r).GroupKind == model.ClusterKind
 }
 

@@ -32,7 +32,7 @@ func (p *planner) earlierFacts(r *rollout.Rollout, holds poolHolds) poolplan.Ear
 
 	running := poolspec.RunningOf(pool, p.machineSetsOf(pool))
 	earlier.Version = versionIn(running.OldestVersion()).shown
-	if asked := writtenVersionOf(pool).shown; isInTopology(r) && (earlier.Version == "" || poolspec.SameRelease(earlier.Version, asked)) {
+	if asked := writtenVersionOf(pool).shown; isWrittenInCluster(r) && (earlier.Version == "" || poolspec.SameRelease(earlier.Version, asked)) {
 		earlier.Version = asked
 	}
 	// A pool that nothing stops is on its way to its size, and may have a further machine during a rollout.

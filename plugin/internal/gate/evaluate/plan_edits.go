@@ -31,7 +31,7 @@ func (p *planner) withEdits(facts poolplan.Facts, pool verdict.Pool, compared si
 	r := pool.Rollout
 	definition := verdict.DefinitionOf(r)
 	parts := p.partsOf(r)
-	if isInTopology(r) {
+	if isWrittenInCluster(r) {
 		judged := p.holds.topologies[definition]
 		facts.Refused = (judged.Refused && judged.Stuck == "" || p.refused[definition]) && (facts.Size.Changes || facts.Version.Changes)
 		facts.OnlyClusterRefused = r.Rolls == rollout.Refused && !facts.IsNew && len(r.Because) == 0 && !editsEntry(compared)
@@ -139,7 +139,7 @@ var machineFields = []string{
 func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compared size.Comparison) []string {
 	edits := lists.Map(r.Because, func(c rollout.Cause) string { return c.Path })
 	definition := verdict.DefinitionOf(r)
-	if entry := compared.After.Entry; isInTopology(r) && entry.Exists() && p.edited.all[definition] {
+	if entry := compared.After.Entry; isWrittenInCluster(r) && entry.Exists() && p.edited.all[definition] {
 		for _, key := range []string{"class", "failureDomain", "failureDomains", "metadata.labels", "taints"} {
 			// editedPaths misses a removed field, and one that is added with its parent.
 			keys, old := strings.Split(key, "."), compared.Before.Entry
@@ -148,7 +148,7 @@ func (p *planner) otherEdits(r *rollout.Rollout, parts []model.Reference, compar
 				edits = append(edits, key)
 			}
 		}
-	} else if !isInTopology(r) {
+	} else if !isWrittenInCluster(r) {
 		edits = append(edits, p.editedPaths(definition, machineFields...)...)
 	}
 	for _, ref := range parts {

@@ -58,7 +58,7 @@ func (p *planner) versionOf(pool *model.Object, state *model.Snapshot) writtenVe
 
 // requestedVersions compares the versions that the manifests ask for.
 func (p *planner) requestedVersions(r *rollout.Rollout, compared size.Comparison) poolplan.VersionChange {
-	if !isInTopology(r) {
+	if !isWrittenInCluster(r) {
 		return compareVersions(p.versionOf(compared.Before.Object, p.mgmt.Base), p.versionOf(compared.After.Object, p.mgmt.Desired))
 	}
 	judged, isJudged := p.holds.topologies[verdict.ClusterOf(r)]

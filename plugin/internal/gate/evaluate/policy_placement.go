@@ -80,14 +80,18 @@ func (p nodePolicies) inherit(known nodePolicies, subjects []model.Reference, he
 }
 
 // placementHazard says how a change may give such a Policy to further clusters, or returns "".
-func (p nodePolicies) placementHazard(c *objectChange) string {
-	if c.action == deleted || c.action == kept || !kinds.PlacesPolicies(c.new.GroupKind()) || p[c.new.Reference()] == "" {
+func placementHazard(c *objectChange, policies func() nodePolicies) string {
+	if c.action == deleted || c.action == kept || !kinds.PlacesPolicies(c.new.GroupKind()) {
+		return ""
+	}
+	policy := policies()[c.new.Reference()]
+	if policy == "" {
 		return ""
 	}
 	if c.action == updated && !c.mayChangeInvisibly() && !slices.ContainsFunc(c.fields, func(f field) bool { return f.path[0] != "metadata" }) {
 		return ""
 	}
-	return "the change may enforce Policy " + p[c.new.Reference()] + " in further clusters, which may restart or replace their nodes"
+	return "the change may enforce Policy " + policy + " in further clusters, which may restart or replace their nodes"
 }
 
 // skippedPlacementKinds lists the kinds that placementHazard needs, if the parser has left some of them out.

@@ -29,7 +29,7 @@ func countAddedMachines(mgmt management.Cluster, sizes *size.Reader, holds *hold
 			continue
 		}
 		h := holds.of(p.Rollout)
-		if hasUnknownHolds := isInTopology(p.Rollout) && h.progress == nil; !hasUnknownHolds && !h.wasHeld && !h.after.IsSet() {
+		if hasUnknownHolds := isWrittenInCluster(p.Rollout) && h.progress == nil; !hasUnknownHolds && !h.wasHeld && !h.after.IsSet() {
 			p.ScaledUp = sizes.Growth(p.Rollout, h.existing)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // dependencies are those between the objects of a management cluster, before and after the change.
@@ -20,7 +19,7 @@ func findDependencies(mgmt management.Cluster) dependencies {
 	after := mgmt.Desired.All()
 	for _, o := range mgmt.Base.All() {
 		outcome := mgmt.Scope.Outcome(o.Reference())
-		gone := syncplan.MayDelete(outcome)
+		gone := outcome.MayBeDeleted()
 		if !gone && mgmt.Desired.Find(o.Reference()) == nil {
 			after = append(after, o)
 		}

@@ -14,7 +14,7 @@ type Key struct{ kind, namespace, cluster, name string }
 
 // KeyOf is equal for two verdicts about one pool.
 func KeyOf(r *rollout.Rollout) Key {
-	if isInTopology(r) {
+	if r.IsInTopology() {
 		return Key{r.Kind, r.Namespace, r.Cluster, r.Pool}
 	}
 	return Key{r.Kind, r.Namespace, "", r.Name}
@@ -25,7 +25,7 @@ func DefinitionOf(r *rollout.Rollout) model.Reference {
 	switch {
 	case r.Kind == model.NodePoolKind.Kind:
 		return model.Reference{GroupKind: model.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
-	case isInTopology(r):
+	case r.IsInTopology():
 		return ClusterOf(r)
 	}
 	return model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
@@ -55,7 +55,7 @@ func Title(r *rollout.Rollout) string {
 	switch {
 	case r.Kind == model.ClusterKind.Kind:
 		return wording.Object(r.Kind, r.Namespace, r.Owner())
-	case isInTopology(r):
+	case r.IsInTopology():
 		return wording.TopologyPool(r.Subject(), r.Namespace, r.Cluster)
 	}
 	return wording.Object(r.Kind, r.Namespace, r.Name)
@@ -64,12 +64,8 @@ func Title(r *rollout.Rollout) string {
 // ShortName names a pool in a list: as NAMESPACE/NAME, or as CLUSTER/ENTRY if it is in a topology.
 // The approve command accepts both.
 func ShortName(r *rollout.Rollout) string {
-	if isInTopology(r) {
+	if r.IsInTopology() {
 		return wording.Pool(r.Owner(), r.Label())
 	}
 	return r.Namespace + "/" + r.Name
 }
-
-// isInTopology reports whether a pool is written as an entry of a Cluster's spec.topology. Its verdict then
-// has no API group, and Pool is the entry's name. That of a NodePool has no group either.
-func isInTopology(r *rollout.Rollout) bool { return r.Group == "" && r.Kind != model.NodePoolKind.Kind }

@@ -133,12 +133,7 @@ func effectOn(predicted *rollout.Rollout, outcome, cluster *apply.Outcome) Effec
 	return Changed
 }
 
-func isRemoved(o *apply.Outcome) bool {
-	if o == nil || len(o.Desired) > 0 {
-		return false
-	}
-	return o.Action == apply.MayDelete || o.Action == apply.Delete || o.Action == apply.Recreate
-}
+func isRemoved(o *apply.Outcome) bool { return o.MayBeDeleted() && len(o.Desired) == 0 }
 
 // addPool puts a pool into the plan. It fails if the name is ambiguous between management clusters, and
 // skips a pool whose name is unknown.

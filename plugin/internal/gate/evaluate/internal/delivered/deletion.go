@@ -173,7 +173,7 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 func DeletedRequirements(scope *pipeline.Scope, withoutOutput UnitsWithoutOutput) []*model.Object {
 	var out []*model.Object
 	for _, o := range scope.Outcomes() {
-		isRemoved := syncplan.MayDelete(o) && len(o.Desired) == 0
+		isRemoved := o.MayBeDeleted() && len(o.Desired) == 0
 		if !isRemoved || withoutOutput.ExplainsAbsence(o) {
 			continue
 		}

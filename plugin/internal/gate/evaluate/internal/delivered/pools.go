@@ -24,7 +24,7 @@ func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 	var out []verdict.Pool
 	for _, outcome := range mgmt.Scope.Outcomes() {
 		switch {
-		case !syncplan.MayDelete(outcome), !isReported(mgmt, outcome):
+		case !outcome.MayBeDeleted(), !isReported(mgmt, outcome):
 			continue
 		case outcome.GroupKind == model.NodePoolKind && len(outcome.Desired) == 0: // One that is recreated has a verdict.
 			out = append(out, verdict.OfNodePool(removedNodePool(outcome), mgmt.Desired, mgmt.Base))

@@ -31,7 +31,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -134,7 +133,7 @@ func (c *checker) isBeingDeleted(o *model.Object) bool {
 // isRemoved reports whether an object may be deleted for good. It is false for one that moves to
 // another unit, which creates it again. The outcome may be nil.
 func isRemoved(o *apply.Outcome) bool {
-	if !syncplan.MayDelete(o) {
+	if !o.MayBeDeleted() {
 		return false
 	}
 	return len(o.Desired) == 0 || o.DeletedWithContainer() // such as its Namespace

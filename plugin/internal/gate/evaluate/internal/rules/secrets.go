@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 const missingSecretRule = "rollout/missing-secret"
@@ -107,7 +106,7 @@ func removedPullSecrets(mgmt management.Cluster, deleted []*model.Object) (out m
 func remainingHostedClusters(mgmt management.Cluster, namespace string) []*model.Object {
 	clusters := slices.Clone(mgmt.Desired.List(manifest.HostedCluster, namespace))
 	for _, o := range mgmt.Base.List(manifest.HostedCluster, namespace) {
-		if mgmt.Desired.Find(o.Reference()) == nil && !syncplan.MayDelete(mgmt.Scope.Outcome(o.Reference())) {
+		if mgmt.Desired.Find(o.Reference()) == nil && !mgmt.Scope.Outcome(o.Reference()).MayBeDeleted() {
 			clusters = append(clusters, o)
 		}
 	}

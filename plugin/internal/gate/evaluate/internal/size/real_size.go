@@ -92,9 +92,8 @@ func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
 func (s *Reader) sizeMayDrift(r *rollout.Rollout, state size) bool {
 	if o := s.mgmt.OutcomeOfPool(r); o != nil && o.IgnoresSize() {
 		// If Flux or Argo CD ignores replicas in a Cluster, they are taken to be those of its workers.
-		isInTopology := !hasOwnObject(r) && r.Kind != model.NodePoolKind.Kind
 		isWorkerEntry := r.Pool != ""
-		return !isInTopology || isWorkerEntry
+		return !r.IsInTopology() || isWorkerEntry
 	}
 	return state.scaling.Autoscaled()
 }

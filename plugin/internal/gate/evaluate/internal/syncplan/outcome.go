@@ -22,9 +22,5 @@ func DefinedDifferently(definitions []*model.Object) bool {
 	return len(definitions) > 1 && len(slices.CompactFunc(slices.Clone(definitions), manifest.Equal)) > 1
 }
 
-// MayDelete reports whether the sync possibly or certainly deletes the object, even to create it again.
-// The outcome may be nil.
-func MayDelete(o *apply.Outcome) bool { return o != nil && o.Action >= apply.MayDelete }
-
-// Deletes is like MayDelete, but true only for a certain deletion.
+// Deletes reports whether the sync certainly deletes the object, even to create it again. The outcome may be nil.
 func Deletes(o *apply.Outcome) bool { return o != nil && o.Action >= apply.Delete }

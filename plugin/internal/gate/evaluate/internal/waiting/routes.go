@@ -67,7 +67,7 @@ func editsAmong(inputs, cluster []*apply.Outcome) []*apply.Outcome {
 	changes := func(o *apply.Outcome) bool { return o.Changes() || hasHiddenEdit(o) }
 	mayAccompany := func(o *apply.Outcome) bool { return len(o.Old) == 0 || isSecret(o) && len(o.RenderedInHead) == 0 }
 
-	edits := slices.Concat(lists.Filter(inputs, func(o *apply.Outcome) bool { return changes(o) && !mayAccompany(o) }), lists.Filter(cluster, mayBeDeleted))
+	edits := slices.Concat(lists.Filter(inputs, func(o *apply.Outcome) bool { return changes(o) && !mayAccompany(o) }), lists.Filter(cluster, (*apply.Outcome).MayBeDeleted))
 	if len(edits) == 0 {
 		edits = lists.Filter(slices.Concat(inputs, cluster), changes)
 	}
@@ -84,16 +84,12 @@ func isSecret(o *apply.Outcome) bool {
 	return o.GroupKind == manifest.Secret || kinds.MakesSecret(o.GroupKind)
 }
 
-func mayBeDeleted(o *apply.Outcome) bool {
-	return o.Action == apply.MayDelete || o.Action == apply.Delete
-}
-
 func (p changeJobs) routesOfEdit(o *apply.Outcome) []route {
 	if hasHiddenEdit(o) || isSecret(o) {
 		return []route{{bypass: notReadable}}
 	}
 	routes := lists.Map(deliverers(o.RenderedInHead), p.routeThrough)
-	if len(o.RenderedInHead) == 0 || mayBeDeleted(o) {
+	if len(o.RenderedInHead) == 0 || o.MayBeDeleted() {
 		routes = append(routes, lists.Map(deliverers(o.RenderedInBase), func(u *target.Unit) route { return p.routeOfRemoval(u, o.Reference) })...)
 	}
 	if len(routes) == 0 {
