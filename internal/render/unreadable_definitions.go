@@ -44,11 +44,11 @@ var (
 	pathPatch = regexp.MustCompile(`spec[/.](sources?[/.](\d+[/.])?)?path\b`)
 )
 
-type definitionSignsKey string
+type definitionSignsKey struct{ name, id string }
 
-// definitionSignsIn searches each file once, since all releases of a chart ask about its templates.
+// definitionSignsIn searches each version of a file once, since all releases of a chart ask about its templates.
 func (g *Graph) definitionSignsIn(name string) definitionSigns {
-	return OncePerGraph(g, definitionSignsKey(name), func() definitionSigns {
+	return OncePerRepository(g, definitionSignsKey{name, g.Tree.ID(name)}, func() definitionSigns {
 		data, _ := g.Tree.ReadFile(name) // a file that cannot be read shows nothing
 		text := lineComment.ReplaceAllString(string(data), "")
 		return definitionSigns{

@@ -64,11 +64,24 @@ func newSource(file, text string) *source {
 // readableParts keeps the text that an archive stores without compression, as a tar file does. Compressed bytes
 // contain "#@" by chance, and searching them is slow. A stored file begins after the last byte that is no UTF-8.
 func readableParts(archive string) string {
+	// Compressed bytes rarely look like text for this long. A stored file does, together with its header.
+	const minLength = 16
+
 	var text strings.Builder
-	for line := range strings.Lines(archive) {
-		start := strings.LastIndexFunc(line, func(r rune) bool { return r == utf8.RuneError })
-		text.WriteString(line[start+1:])
+	start, end := 0, 0
+	keepPart := func() {
+		if end-start >= minLength {
+			text.WriteString(archive[start:end])
+		}
 	}
+	for line := range strings.Lines(archive) {
+		if last := strings.LastIndexFunc(line, func(r rune) bool { return r == utf8.RuneError }); last >= 0 {
+			keepPart()
+			start = end + last + 1
+		}
+		end += len(line)
+	}
+	keepPart()
 	return text.String()
 }
 

@@ -28,5 +28,5 @@ func TestOnlyTheTextOfAnArchiveIsCode(t *testing.T) {
 
 	code := newSource("bundle.zip", archive.String()).code
 	assert.Contains(t, code, template)
-	assert.Less(t, len(code), len(binary)/50)
+	assert.Less(t, len(code), len(binary)/1000)
 }

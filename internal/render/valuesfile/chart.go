@@ -150,7 +150,7 @@ func (c *Chart) IdentifyingKey(before, after Keys) string {
 
 	for _, fileKeys := range []Keys{after, before} {
 		for _, key := range slices.Sorted(maps.Keys(fileKeys)) {
-			if !before[key].equal(after[key]) && c.canChangePools(key, fileKeys) {
+			if c.canChangePools(key, fileKeys) && !before[key].equal(after[key]) { // Comparing a large value is slow.
 				return key
 			}
 		}

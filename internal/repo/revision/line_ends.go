@@ -25,6 +25,9 @@ type workTreeReader struct {
 // readUnchanged reads a file whose id comes from the index.
 func (c *workTreeReader) readUnchanged(e *entry) ([]byte, error) {
 	data, err := c.readFromDisk(e)
+	if IsArchive(e.path) { // It contains CRLF by chance, and converting it is slow.
+		return data, err
+	}
 	if lf, differs := withLF(data); differs && blobID(lf) == e.id {
 		return lf, err
 	}
