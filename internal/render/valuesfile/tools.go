@@ -91,6 +91,9 @@ func OfOtherTool(name string, keys Keys) bool {
 	base := strings.ToLower(strings.TrimPrefix(path.Base(name), "."))
 	stem := strings.TrimSuffix(base, path.Ext(base))
 	matches := func(pattern string) bool {
+		if !mayMatch(pattern, stem) {
+			return false
+		}
 		matched, _ := path.Match(pattern, stem) // the patterns are valid
 		return matched
 	}
@@ -113,6 +116,9 @@ func isAtToolPath(name string, keys Keys) bool {
 	}
 
 	for pattern, requiredKeys := range toolPaths {
+		if !mayMatch(pattern, name) {
+			continue
+		}
 		depth := min(strings.Count(pattern, "/")+1, len(parts))
 		matched, _ := path.Match(pattern, path.Join(parts[len(parts)-depth:]...)) // the patterns are valid
 		if matched && (requiredKeys == nil || keys.count(requiredKeys) > 0) {
@@ -120,6 +126,12 @@ func isAtToolPath(name string, keys Keys) bool {
 		}
 	}
 	return false
+}
+
+// mayMatch is a quick test before path.Match, since each chart asks about every loose YAML file.
+func mayMatch(pattern, name string) bool {
+	literal, _, _ := strings.Cut(pattern, "*")
+	return strings.Contains(name, literal)
 }
 
 // count says how many of some keys a file sets.
