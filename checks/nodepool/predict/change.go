@@ -28,6 +28,7 @@ func (p *pool) change() Change {
 	out := Change{
 		Namespace: p.after.Namespace, Name: p.after.Name, Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone,
 		Machines: p.machineCount(), Inputs: p.referencedObjects(), Forecast: p.forecast(effects), Reasons: []string{},
+		MayRollLate: p.mayRollLate(effects), IsRejected: p.isRejected(),
 	}
 
 	if mayRoll(effects) {
@@ -75,6 +76,12 @@ func decidingEffect(effects []effect) (index int, found bool) {
 		}
 	}
 	return 0, false
+}
+
+// mayRollLate reports whether an edit goes through another operator first. The pool gets much of its HostedCluster's
+// configuration from the control plane operator, and its tuning from the Node Tuning Operator.
+func (p *pool) mayRollLate(effects []effect) bool {
+	return mayRoll(effects) && (mayRoll(p.clusterEffects()) || mayRoll(lists.Filter(effects, editsTuningConfig)))
 }
 
 // delays says what keeps a rollout from starting at once.

@@ -73,6 +73,10 @@ type Change struct {
 	ScaledDown int `json:"scaledDown,omitempty"`
 	// ScaledUp is how many of Machines the change adds; see rollout.Rollout.
 	ScaledUp int `json:"scaledUp,omitempty"`
+	// MayRollLate is true if an edit may reach the pool later than its own manifest.
+	MayRollLate bool `json:"-"`
+	// IsRejected is true if the API server rejects the pool's own manifest, including its size.
+	IsRejected bool `json:"-"`
 	// Pace is how many machines the rollout takes at once: see rollout.Rollout.
 	Pace poolspec.Pace `json:"pace,omitzero"`
 	// GatedScaleDown is set if the setting gateScaleDown makes the gate count a lower size as a deletion.

@@ -93,6 +93,7 @@ const (
 	ArgoHookAnnotation        = "argocd.argoproj.io/hook"
 	ArgoResourcesFinalizer    = "resources-finalizer.argocd.argoproj.io"
 	ArgoSyncOptionsAnnotation = "argocd.argoproj.io/sync-options"
+	ArgoSyncWaveAnnotation    = "argocd.argoproj.io/sync-wave"
 	ArgoTrackingIDAnnotation  = "argocd.argoproj.io/tracking-id"
 	FluxForceAnnotation       = "kustomize.toolkit.fluxcd.io/force"
 	HelmHookAnnotation        = "helm.sh/hook"

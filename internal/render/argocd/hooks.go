@@ -2,6 +2,7 @@ package argocd
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -45,4 +46,15 @@ func SyncRoleOf(o *model.Object) SyncRole {
 		return SyncIgnores
 	}
 	return SyncApplies
+}
+
+// SyncWaveOf returns the wave in which a sync applies an object. Lower waves come first.
+func SyncWaveOf(o *model.Object) int {
+	return ParseSyncWave(o.Find("metadata", "annotations", wellknown.ArgoSyncWaveAnnotation).Text())
+}
+
+// ParseSyncWave returns 0 for an invalid wave, as Argo CD does.
+func ParseSyncWave(text string) int {
+	wave, _ := strconv.Atoi(text)
+	return wave
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -54,7 +55,7 @@ func syncAnnotations(o *render.Object) []string {
 	var syncSettings []string
 	for key, value := range o.Find("metadata", "annotations").Fields() {
 		isReadByArgoCD := strings.HasPrefix(key, "argocd.argoproj.io/") || strings.HasPrefix(key, "helm.sh/")
-		if isReadByArgoCD && key != "argocd.argoproj.io/sync-wave" {
+		if isReadByArgoCD && key != wellknown.ArgoSyncWaveAnnotation {
 			syncSettings = append(syncSettings, key+"="+value.Text())
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/poolplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -90,8 +91,22 @@ func (h *holdReader) ofOwnObject(r *rollout.Rollout) poolHolds {
 		holds.after = poolplan.Hold{}
 	case pause.StopsOnlyRollouts() && (old == nil || pauseBefore.StopsOnlyRollouts() && hasNeverHadMachines(old)):
 		holds.after.Condition = "" // Such a pool gets no first MachineSet, so it does not scale either.
+	case pause.Active() && !pauseBefore.Active() && h.mayArriveAfterEdit(pause, r):
+		holds.after.Condition = poolplan.Possibly
 	}
 	return holds
+}
+
+// mayArriveAfterEdit reports whether the pool may get its edit before a pause that begins with the same change.
+func (h *holdReader) mayArriveAfterEdit(pause poolspec.Pause, r *rollout.Rollout) bool {
+	if pause.Object.GroupKind() == manifest.HostedCluster { // HyperShift must first copy that pause to the pool.
+		return true
+	}
+	paused, pool := h.mgmt.Scope.Outcome(pause.Object.Reference()), h.mgmt.OutcomeOfPool(r)
+	if paused == nil || pool == nil || len(paused.RenderedInHead) == 0 || len(pool.RenderedInHead) == 0 {
+		return false
+	}
+	return mayArriveLater(paused.RenderedInHead[0], pool.RenderedInHead[0])
 }
 
 // widestPause prefers a pause that also stops scaling. Either object may be nil.

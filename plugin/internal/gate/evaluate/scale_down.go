@@ -38,7 +38,9 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 	warnings := model.Result{Findings: sizes.ResetWarnings()}
 	for _, p := range pools {
 		machines, risk := sizes.ScaleDown(p.Rollout)
-		p.ScaledDown = machines
+		if !p.IsRejectedNodePool() {
+			p.ScaledDown = machines
+		}
 		if risk == nil && isGated {
 			risk = maximumInBaseline(sizes, p, options)
 		}

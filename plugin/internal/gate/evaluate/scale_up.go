@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -21,7 +22,7 @@ func countAddedMachines(mgmt management.Cluster, sizes *size.Reader, holds *hold
 		return
 	}
 	for _, p := range pools {
-		startsNow := p.Rolls == rollout.Yes && p.Due.IsZero() && !p.UnderWay && p.Upgrade == ""
+		startsNow := p.Rolls == rollout.Yes && p.Due.IsZero() && !p.UnderWay && p.Upgrade == "" && !p.MayRollLate()
 		if !startsNow || p.How == rollout.Deleted || p.How == rollout.InPlace || p.GatedScaleDown != nil || mgmt.IsUnaffected(verdict.DefinitionOf(p.Rollout)) {
 			continue
 		}
@@ -44,12 +45,15 @@ func arrivesAtOnce(mgmt management.Cluster, r *rollout.Rollout) bool {
 	if len(pool.RenderedInHead) != 1 || len(pool.Old) != 1 || len(pool.Further) > 0 {
 		return false
 	}
-	unit := pool.RenderedInHead[0].Unit
-	isOfOtherSync := func(o target.DeliveredObject) bool {
-		return o.Unit != unit && (o.Unit.IsControllerManaged() || unit.IsControllerManaged())
-	}
+	mayFollowPool := func(o target.DeliveredObject) bool { return mayArriveLater(o, pool.RenderedInHead[0]) }
 	return !slices.ContainsFunc(append(slices.Clip(r.Inputs), verdict.ClusterOf(r)), func(ref model.Reference) bool {
 		input := mgmt.Scope.Outcome(ref)
-		return input != nil && input.Changes() && len(input.Old) > 0 && slices.ContainsFunc(input.RenderedInHead, isOfOtherSync)
+		return input != nil && input.Changes() && len(input.Old) > 0 && slices.ContainsFunc(input.RenderedInHead, mayFollowPool)
 	})
+}
+
+// mayArriveLater reports whether another sync applies an object than the first, or a later wave of Argo CD's.
+func mayArriveLater(o, first target.DeliveredObject) bool {
+	isOfOtherSync := o.Unit != first.Unit && (o.Unit.IsControllerManaged() || first.Unit.IsControllerManaged())
+	return isOfOtherSync || argocd.SyncWaveOf(o.Object.Object) > argocd.SyncWaveOf(first.Object.Object)
 }

@@ -53,6 +53,13 @@ func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 // IsNodePool reports whether the pool is HyperShift's.
 func (p Pool) IsNodePool() bool { return p.nodePool != nil }
 
+// MayRollLate reports whether an edit may reach a NodePool later than its own manifest.
+func (p Pool) MayRollLate() bool { return p.nodePool != nil && p.nodePool.MayRollLate }
+
+// IsRejectedNodePool reports whether the API server rejects a NodePool's manifest. Unlike other pools, it is not
+// Refused as a whole, because it still gets the edits of its HostedCluster.
+func (p Pool) IsRejectedNodePool() bool { return p.nodePool != nil && p.nodePool.IsRejected }
+
 // StartsNoRollout reports whether the change itself replaces none of the pool's machines now.
 func (p Pool) StartsNoRollout() bool { return p.Rolls == rollout.No || p.UnderWay }
 

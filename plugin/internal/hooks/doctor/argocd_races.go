@@ -5,12 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
@@ -137,7 +138,7 @@ func (a *argoChecker) checkWaves() {
 		ref := manifest.ArgoResource(resource)
 		isAuxiliary := kinds.Purpose(ref.GroupKind) != "" // such as a health check
 		affectsMachines := kinds.DescribesMachines(ref.GroupKind) && !isAuxiliary
-		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.preflight.Job) {
+		if affectsMachines && argocd.ParseSyncWave(resource.Get("syncWave").Text()) <= waveOf(a.preflight.Job) {
 			early = append(early, describe(ref))
 		}
 	}
@@ -181,9 +182,6 @@ func annotationList(job batchv1.Job, name string) []string {
 	return items
 }
 
-func waveOf(job batchv1.Job) int { return parseWave(job.Annotations[argoAnnotationPrefix+"sync-wave"]) }
-
-func parseWave(text string) int {
-	wave, _ := strconv.Atoi(text) // Argo CD treats an invalid wave as 0 too.
-	return wave
+func waveOf(job batchv1.Job) int {
+	return argocd.ParseSyncWave(job.Annotations[wellknown.ArgoSyncWaveAnnotation])
 }
