@@ -41,6 +41,9 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		if !p.IsRejectedNodePool() {
 			p.ScaledDown = machines
 		}
+		if isRemoved(p.Rollout) || p.IsRejectedNodePool() {
+			countOldSize(sizes, p)
+		}
 		if risk == nil && isGated {
 			risk = maximumInBaseline(sizes, p, options)
 		}
@@ -66,6 +69,17 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		pools = withGatedHiddenSizes(mgmt, sizes, pools)
 	}
 	return pools, warnings
+}
+
+// countOldSize is for a pool whose lower size spares no machine, as when Flux deletes the pool to create it again.
+// One that is lowered to zero counts as a scale-down.
+func countOldSize(sizes *size.Reader, p verdict.Pool) {
+	if p.IsCluster() || p.Machines == nil || *p.Machines == 0 {
+		return
+	}
+	if before, _ := sizes.Before(p.Rollout); before != nil && *before > *p.Machines {
+		p.Machines = new(*before)
+	}
 }
 
 // maximumInBaseline returns a small step of the maximum, if the pool also rolls and the baseline has the warning about
