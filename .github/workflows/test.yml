@@ -1,5 +1,6 @@
 # Runs the steps of `.ci/run full` side by side, the demo and the cases on macOS and Windows, and the tests with a real Argo CD, the latest kustomize-controller and helm-controller. The workflow docs builds the site.
 # Ubuntu is pinned, because the job integration needs conda and `sudo -E`, which the image 26.04 lacks.
+# Each Linux job has at least twice the time that it takes on two cores without a cache.
 name: test
 on:
   pull_request:
@@ -13,7 +14,7 @@ concurrency:
 jobs:
   lint:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
@@ -28,14 +29,23 @@ jobs:
     - run: .ci/run full lint
   go:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 150
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
-    - run: .ci/run full demo test test-race
+    - run: .ci/run full demo test
+  race:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - run: .ci/run full test-race
   smoke:
     strategy:
       fail-fast: false
@@ -56,7 +66,7 @@ jobs:
     - run: . hack/env.sh && ROLLOUT_PIN_SAMPLE=1 go test -timeout 60m -run '^TestCases$' ./plugin/e2e/cases
   integration:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
@@ -73,7 +83,7 @@ jobs:
     - run: .ci/run full programs test-compile test-integration
   argocd:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 150
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
@@ -93,7 +103,7 @@ jobs:
     - run: make test-argocd
   flux-latest:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
@@ -109,7 +119,7 @@ jobs:
     - run: make test-flux-latest
   helm-controller:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
