@@ -67,12 +67,14 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 			host := newFaultyHost(t)
 			host.enterRepository(t, configMaps+tc.source)
 			got := host.check(t, earlier, tc.edit)
-			require.Equal(t, program.ExitOK, got.Code, got)
+			// Node configuration whose pool is not found is unknown even without an outage.
+			require.Equal(t, tc.edit == editOfNodes, got.Code != program.ExitOK, got)
 
 			got = host.check(t, answers503, tc.edit)
 
 			assert.Equal(t, tc.wantUnknown, got.Code != program.ExitOK, got)
 			assert.Equal(t, tc.wantUnknown, strings.Contains(got.Stdout, "rollout/not-known"), got)
+			assert.Equal(t, !tc.wantUnknown, strings.Contains(got.Stdout, "cached from an earlier run"), got)
 			assert.Regexp(t, answers503.wantError, got.Stdout)
 		})
 	}

@@ -92,7 +92,7 @@ func (h recordedHistory) poolAt(t *testing.T, s step) recordedPool {
 			}
 			Status struct {
 				Version    string
-				Conditions []struct{ Type, Status string }
+				Conditions []struct{ Type, Status, Reason string }
 			}
 		}
 		if kind := kindOf(t, h.recording.Objects[i]); kind != "Machine" && kind != "NodePool" {
@@ -106,7 +106,8 @@ func (h recordedHistory) poolAt(t *testing.T, s step) recordedPool {
 		pool.version, pool.isInPlace, replicas = o.Status.Version, o.Spec.Management.UpgradeType == "InPlace", o.Spec.Replicas
 		pool.release = o.Spec.Release.Image
 		for _, c := range o.Status.Conditions {
-			isUpdating = isUpdating || strings.HasPrefix(c.Type, "Updating") && c.Status == "True"
+			// A failed node turns the conditions false, although the update has not ended.
+			isUpdating = isUpdating || strings.HasPrefix(c.Type, "Updating") && (c.Status == "True" || c.Reason == "InplaceUpgradeFailed")
 		}
 	}
 	slices.Sort(pool.machines)

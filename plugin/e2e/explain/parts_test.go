@@ -169,6 +169,11 @@ func TestCommandsThatExplainPrintsFindTheirObject(t *testing.T) {
 		input := []string{"-f", d.file, "--now", d.now, "--fail-on", "never"}
 		for _, command := range printedCommands(program.Run(t, append([]string{"explain", "-o", "wide"}, input...)...).Stdout) {
 			printed++
+			for i, argument := range command {
+				if argument == "NEW" || argument == "DUMP" { // The user fills these in.
+					command[i] = d.file
+				}
+			}
 			got := program.Run(t, append(command, input...)...)
 			assert.Equal(t, program.ExitOK, got.Code, "%s: %s: %s", d.name, command, got.Stderr)
 			assert.NotEmpty(t, got.Stdout, d.name)
