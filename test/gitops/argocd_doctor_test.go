@@ -173,14 +173,14 @@ func (s *doctorTrial) testIgnoredSize(t *testing.T) {
 	s.setSyncOption(t, respectOption)
 	s.doctor(t).require(t, "ok", "sizes")
 	s.healConfigMap(t)
-	require.True(t, s.hasPool(t, approvedVersion, 9))
+	require.True(t, s.hasPool(t, approvedVersion, 6))
 
 	s.awaitWholeSync(t, func() {
 		edited := strings.Replace(pool(s.name, approvedVersion, "1"), "metadata: {labels: {", "metadata: {labels: {team: blue, ", 1)
 		s.write(t, "clusters/pool.yaml", edited)
 		s.head = s.commit(t)
 	})
-	require.True(t, s.hasPool(t, approvedVersion, 9))
+	require.True(t, s.hasPool(t, approvedVersion, 6))
 	require.Equal(t, "blue", s.shell(t, "kubectl get machinedeployment -n clusters "+s.name+" -o 'jsonpath={.spec.template.metadata.labels.team}'"))
 }
 
@@ -190,7 +190,7 @@ func (s *doctorTrial) testOutOfSyncOnly(t *testing.T) {
 	s.doctor(t).require(t, "warning", "sizes", "MachineDeployment", s.name)
 
 	s.healConfigMap(t)
-	require.True(t, s.hasPool(t, approvedVersion, 9))
+	require.True(t, s.hasPool(t, approvedVersion, 6))
 }
 
 // topologyEntry is the part of a topology's pool that the tests vary. Each field is YAML, and may be
@@ -224,7 +224,7 @@ func (s *doctorTrial) syncCluster(t *testing.T, entry topologyEntry) {
 
 func (s *doctorTrial) scaleTopology(t *testing.T) {
 	s.run(t, "", s.kubectl, "patch", "cluster", s.name, "-n", namespace, "--type=json",
-		"--patch", `[{"op": "add", "path": "/spec/topology/workers/machineDeployments/0/replicas", "value": 9}]`)
+		"--patch", `[{"op": "add", "path": "/spec/topology/workers/machineDeployments/0/replicas", "value": 6}]`)
 	letCacheCatchUp()
 }
 
@@ -249,10 +249,10 @@ func (s *doctorTrial) testAutoscaledTopology(t *testing.T) {
 	s.scaleTopology(t)
 	s.doctor(t).require(t, "problem", "sizes", "Cluster", s.name, "node-group-min-size")
 
-	// Without the annotations, Cluster API would delete eight machines, so the Job blocks the sync.
+	// Without the annotations, Cluster API would delete five machines, so the Job blocks the sync.
 	s.commitCluster(t, topologyEntry{labels: "team: green"})
 	s.awaitFailure(t)
-	require.Equal(t, "9", s.topologyField(t, "replicas"))
+	require.Equal(t, "6", s.topologyField(t, "replicas"))
 
 	s.syncCluster(t, topologyEntry{labels: "team: red", annotations: autoscalerRange})
 	s.removeRule(t)
@@ -270,14 +270,14 @@ func (s *doctorTrial) testFrozenList(t *testing.T) {
 	s.setSyncOption(t, respectOption)
 	s.doctor(t).require(t, "warning", "sizes", "Cluster", s.name, respectOption)
 
-	s.commitCluster(t, topologyEntry{labels: "team: green", replicas: "replicas: 9"})
+	s.commitCluster(t, topologyEntry{labels: "team: green", replicas: "replicas: 6"})
 	s.refresh(t)
 	require.True(t, s.await(t, s.head))
 	require.Equal(t, "red", s.topologyField(t, "metadata.labels.team"))
 
 	s.removeRule(t)
 	s.healConfigMap(t)
-	require.Equal(t, "9", s.topologyField(t, "replicas"))
+	require.Equal(t, "6", s.topologyField(t, "replicas"))
 	require.Equal(t, "green", s.topologyField(t, "metadata.labels.team"))
 }
 
@@ -301,7 +301,7 @@ func (s *doctorTrial) testStoppedSelfHeal(t *testing.T) {
 		}
 		return false
 	})
-	require.True(t, s.hasPool(t, approvedVersion, 9))
+	require.True(t, s.hasPool(t, approvedVersion, 6))
 
 	advisedCommand := regexp.MustCompile(`argocd app sync \S+`).FindString(warning.Fix)
 	s.shell(t, s.env+"\n"+advisedCommand)

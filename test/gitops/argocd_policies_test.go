@@ -14,7 +14,8 @@ const (
 	withoutSelfHeal  = `{"spec": {"syncPolicy": {"automated": null, "retry": null}}}`
 	withIgnoredField = `{"spec": {"ignoreDifferences": [{"group": "cluster.x-k8s.io", "kind": "MachineDeployment", "jsonPointers": ["/spec/template/spec/version"]}]}}`
 
-	scaled   = `{"spec": {"replicas": 9}}`
+	// scaled is small enough that the Job lets a sync reset it. The loss of six machines would need an approval.
+	scaled   = `{"spec": {"replicas": 6}}`
 	upgraded = `{"spec": {"template": {"spec": {"version": "` + unapprovedVersion + `"}}}}`
 )
 
