@@ -67,8 +67,12 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 			host := newFaultyHost(t)
 			host.enterRepository(t, configMaps+tc.source)
 			got := host.check(t, earlier, tc.edit)
-			// Node configuration whose pool is not found is unknown even without an outage.
-			require.Equal(t, tc.edit == editOfNodes, got.Code != program.ExitOK, got)
+			wantWithoutOutage := program.ExitOK
+			if tc.edit == editOfNodes {
+				// Node configuration whose pool is not found is unknown even without an outage.
+				wantWithoutOutage = program.ExitFindings
+			}
+			require.Equal(t, wantWithoutOutage, got.Code, got)
 
 			got = host.check(t, answers503, tc.edit)
 
