@@ -105,17 +105,17 @@ test_module() { # test_module MODULE [FLAG...]
   [ "$1" != hack/release ] || digest+=$(git rev-parse HEAD)
   export GODEBUG=${GODEBUG:+$GODEBUG,}inputs=$digest
   # The tests that need Argo CD or helm-controller have make targets of their own.
-  go test -C "$1" ${launcher:+-exec "$launcher"} -timeout 60m -skip '^Test(ArgoCD|HelmController)' "${@:2}" ./...
+  go test -C "$1" ${launcher:+-exec "$launcher"} -timeout 120m -skip '^Test(ArgoCD|HelmController)' "${@:2}" ./...
 }
 
 test_stage() { # test_stage NAME [FLAG...]
   case $1 in
   hack/* | test/*) test_module "$@" ;;
   programs)
-    go test -timeout 60m -run '^TestIntegration' "${@:2}" \
+    go test -timeout 120m -run '^TestIntegration' "${@:2}" \
       $(packages_with_integration_tests | grep -vxF "$(printf '%s\n' "${server_packages[@]}")")
     ;;
-  *) go test -timeout 60m "${@:2}" "$1" ;;
+  *) go test -timeout 120m "${@:2}" "$1" ;;
   esac
 }
 

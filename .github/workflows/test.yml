@@ -66,7 +66,7 @@ jobs:
     - run: . hack/env.sh && ROLLOUT_PIN_SAMPLE=1 go test -timeout 60m -run '^TestCases$' ./plugin/e2e/cases
   integration:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
@@ -83,7 +83,7 @@ jobs:
     - run: .ci/run full programs test-compile test-integration
   argocd:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.

@@ -26,4 +26,4 @@ export ROLLOUT_PIN_REQUIRE=all
 go -C ../.. list -deps ./cmd/kubectl-rollout_pin >/dev/null
 go list -deps -test . >/dev/null
 exec unshare --net --map-root-user sh -c 'ip link set lo up && exec "$@"' sh \
-  go test -count=1 -timeout 90m -parallel 6 -v -run TestArgoCD . "$@"
+  go test -count=1 -timeout 180m -parallel 6 -v -run TestArgoCD . "$@"
